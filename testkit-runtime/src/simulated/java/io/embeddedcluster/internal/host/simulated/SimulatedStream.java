@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.host.simulated;
 
+import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.Packet;
 import io.embeddedcluster.internal.host.PairedStream;
@@ -123,11 +124,7 @@ final class SimulatedStream extends PairedStream<SimulatedHost> {
 
     @Override
     protected long contentOf(ByteBuffer[] pieces) {
-        long hash = 0;
-        for (ByteBuffer piece : pieces) {
-            hash = hash * 31 + Trace.hashOf(piece);
-        }
-        return hash;
+        return Trace.hashOf(Buffers.joined(pieces)); // the receiver does not see the pieces either
     }
 
     @Override
