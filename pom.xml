@@ -61,6 +61,10 @@
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.0</archunit.version>
     <jackson.version>2.22.0</jackson.version>
+    <asm.version>9.9.1</asm.version>
+
+    <!-- The classes that the jar contains and the tests run. A module with the build step "link" names the result of this step. -->
+    <published.classes>${project.build.outputDirectory}</published.classes>
 
     <!-- classfile: ZooKeeper's jar names annotations that it does not bring. -->
     <compiler.lint>-Xlint:all,-processing,-requires-automatic,-exports,-classfile</compiler.lint>
@@ -295,6 +299,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
+          <configuration>
+            <classesDirectory>${published.classes}</classesDirectory>
+          </configuration>
         </plugin>
         <plugin>
           <!-- The stand-alone program, beside the library and not in its place: neither the library's jar nor its POM changes. -->
@@ -379,6 +386,35 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.3</version>
+          <executions>
+            <execution>
+              <!-- For the modules whose code runs while a cluster starts: see LinkClasses. -->
+              <id>link</id>
+              <phase>process-classes</phase>
+              <goals>
+                <goal>java</goal>
+              </goals>
+              <configuration>
+                <mainClass>io.embeddedcluster.codegen.LinkClasses</mainClass>
+                <includeProjectDependencies>false</includeProjectDependencies>
+                <includePluginDependencies>true</includePluginDependencies>
+                <additionalClasspathElements>
+                  <element>${project.basedir}/../testkit-codegen/target/classes</element>
+                </additionalClasspathElements>
+                <arguments>
+                  <argument>${project.build.outputDirectory}</argument>
+                  <argument>${project.build.directory}/linked-classes</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
+          <dependencies>
+            <dependency>
+              <groupId>org.ow2.asm</groupId>
+              <artifactId>asm-commons</artifactId>
+              <version>${asm.version}</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -400,6 +436,7 @@
           <version>3.6.1</version>
           <configuration>
             <jvm>${test.jvm}</jvm>
+            <classesDirectory>${published.classes}</classesDirectory>
             <!-- Tests start tasks of CompletableFuture that wait. On two cores, JDK 25 gives all such tasks one thread. -->
             <argLine>-XX:+UseSerialGC -Xmx2g -Xshare:auto -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.argLine}</argLine>
             <systemPropertyVariables>

@@ -10,11 +10,16 @@
   </parent>
   <artifactId>testkit-codegen</artifactId>
   <name>testkit-codegen</name>
-  <description>Build steps, not published: Kafka's message classes, and the jar that is a program.</description>
+  <description>Build steps, not published: Kafka's message classes, linked lambdas, and the jar that is a program.</description>
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
+      <version>${asm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <published.classes>${project.build.directory}/linked-classes</published.classes>
     <standalone.jar>testkit-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.internal.launcher.Main</standalone.main>
   </properties>

@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <published.classes>${project.build.directory}/linked-classes</published.classes>
     <standalone.jar>testkit-redis-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.redis.internal.launcher.Main</standalone.main>
     <!-- Simulated servers run scripts, with values in a thousand levels, on the thread of the test. -->
@@ -130,6 +131,10 @@
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
@@ -169,7 +174,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Never runs here. Its dependency alone makes the reactor build the module with the build step "program" first. -->
+        <!-- Never runs here. Its dependency alone makes the reactor build the module with the build steps first. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <dependencies>

@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <published.classes>${project.build.directory}/linked-classes</published.classes>
   </properties>
 
   <dependencies>
@@ -102,6 +103,22 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <!-- Never runs here. Its dependency alone makes the reactor build the module with the build steps first. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>io.embeddedcluster</groupId>
+            <artifactId>testkit-codegen</artifactId>
+            <version>${project.version}</version>
+          </dependency>
+        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

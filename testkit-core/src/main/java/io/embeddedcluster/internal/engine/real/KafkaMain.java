@@ -7,7 +7,7 @@ import java.io.PrintStream;
  * and not two.
  *
  * <p>This is the only class of the testkit in these processes. It calls Kafka by reflection, because the testkit has no Kafka server on its
- * own class path.
+ * own class path. It must have no lambda, because the build makes a class of each lambda.
  */
 public final class KafkaMain {
 

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.internal.fault.kafka.KafkaRequests.Subject;
 import io.embeddedcluster.internal.kafka.wire.SubjectConsumer;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
@@ -22,8 +23,9 @@ class KafkaRequestsTest {
             "group", Subject.GROUP,
             "transactionalId", Subject.TRANSACTIONAL_ID);
 
+    /** The compiler's classes, because ArchUnit does not see the calls in a lambda that the build has linked. */
     private static final JavaClasses KAFKA =
-            new ClassFileImporter().importPackages("io.embeddedcluster.internal.kafka");
+            new ClassFileImporter().importPath(Path.of("target/classes/io/embeddedcluster/internal/kafka"));
 
     /** A message, or its handler, reports the names in a request to a {@link SubjectConsumer}. */
     @Test
