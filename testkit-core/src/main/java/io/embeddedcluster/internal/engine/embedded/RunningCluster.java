@@ -84,6 +84,10 @@ public final class RunningCluster {
      * @throws EngineException if too few file descriptors are free, a port is taken, a node fails, or the cluster is not ready in time
      */
     public static RunningCluster start(ClusterPlan plan) {
+        return plan.brokers() == 0 ? startNodes(plan) : KafkaClientClasses.loadDuring(() -> startNodes(plan));
+    }
+
+    private static RunningCluster startNodes(ClusterPlan plan) {
         RunningCluster cluster = new RunningCluster(plan, LiveNodes.seedFor(plan.seed()));
         try {
             cluster.boot();
