@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.kafka.controller;
 import io.embeddedcluster.internal.kafka.metadata.EligibleLeaders;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -131,10 +132,18 @@ final class LeaderElector {
     }
 
     private static List<Integer> select(List<Integer> nodeIds, IntPredicate condition) {
-        return nodeIds.stream().filter(condition::test).toList();
+        // No streams here: a new JVM runs this for thousands of partitions before it has compiled anything.
+        List<Integer> selected = new ArrayList<>(nodeIds.size());
+        for (Integer nodeId : nodeIds) {
+            if (condition.test(nodeId)) {
+                selected.add(nodeId);
+            }
+        }
+        return selected;
     }
 
     private static Optional<Integer> first(List<Integer> nodeIds, IntPredicate condition) {
-        return nodeIds.stream().filter(condition::test).findFirst();
+        List<Integer> selected = select(nodeIds, condition);
+        return selected.isEmpty() ? Optional.empty() : Optional.of(selected.get(0));
     }
 }

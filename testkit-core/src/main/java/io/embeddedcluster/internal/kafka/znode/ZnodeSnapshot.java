@@ -18,7 +18,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -209,7 +208,7 @@ final class ZnodeSnapshot {
      */
     private record ParsedPath(Kind kind, String name, int number) {
 
-        private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+        private static final int MAX_DIGITS = 9;
 
         static Optional<ParsedPath> of(String path) {
             Optional<Kind> single = single(path);
@@ -256,7 +255,11 @@ final class ZnodeSnapshot {
         }
 
         private static Optional<Integer> number(String text) {
-            return NUMBER.matcher(text).matches() ? Optional.of(Integer.parseInt(text)) : Optional.empty();
+            boolean isNumber = !text.isEmpty() && text.length() <= MAX_DIGITS;
+            for (int i = 0; isNumber && i < text.length(); i++) {
+                isNumber = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+            }
+            return isNumber ? Optional.of(Integer.parseInt(text)) : Optional.empty();
         }
     }
 

@@ -30,16 +30,16 @@ public final class ZnodePath {
 
     private static @Nullable String nameProblem(String path) {
         int nameStart = 1;
-        for (int i = 1; i <= path.length(); i++) {
-            if (i < path.length() && path.charAt(i) != '/') {
-                if (isForbidden(path.charAt(i))) {
-                    return "holds the character U+" + Integer.toHexString(path.charAt(i)) + " at " + i;
+        char[] characters = path.toCharArray();
+        for (int i = 1; i <= characters.length; i++) {
+            if (i < characters.length && characters[i] != '/') {
+                if (isForbidden(characters[i])) {
+                    return "holds the character U+" + Integer.toHexString(characters[i]) + " at " + i;
                 }
                 continue;
             }
-            String name = path.substring(nameStart, i);
-            if (name.isEmpty() || name.equals(".") || name.equals("..")) {
-                return "holds the name \"" + name + "\" at " + nameStart;
+            if (path.regionMatches(nameStart, "..", 0, i - nameStart)) { // empty, "." or ".."
+                return "holds the name \"" + path.substring(nameStart, i) + "\" at " + nameStart;
             }
             nameStart = i + 1;
         }

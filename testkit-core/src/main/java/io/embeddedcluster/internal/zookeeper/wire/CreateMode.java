@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper.wire;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The lifetime of a new znode, and whether the server appends a number to its name. */
@@ -11,6 +12,8 @@ public enum CreateMode {
     CONTAINER(4, false, false),
     PERSISTENT_WITH_TTL(5, false, false),
     PERSISTENT_SEQUENTIAL_WITH_TTL(6, false, true);
+
+    private static final List<CreateMode> ALL = List.of(values());
 
     private final int flags;
     private final boolean ephemeral;
@@ -49,6 +52,6 @@ public enum CreateMode {
 
     /** {@return the mode with that number, or null if it is unknown} */
     public static @Nullable CreateMode of(int flags) {
-        return flags >= 0 && flags < values().length ? values()[flags] : null;
+        return flags >= 0 && flags < ALL.size() ? ALL.get(flags) : null;
     }
 }
