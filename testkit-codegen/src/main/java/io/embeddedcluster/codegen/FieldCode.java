@@ -125,7 +125,7 @@ record FieldCode(FieldSchema field, StructSchema struct) {
     /** {@return the value as text; for bytes and records, only their number} */
     String print() {
         if (field.type() == Scalar.BYTES || field.type() == Scalar.RECORDS) {
-            String size = self() + (field.type() == Scalar.BYTES ? ".length" : ".remaining()") + " + \" bytes\"";
+            String size = self() + (field.type() == Scalar.BYTES ? ".length" : ".sizeBytes()") + " + \" bytes\"";
             return field.isNullable() ? "(" + self() + " == null ? \"null\" : " + size + ")" : size;
         }
         return self();

@@ -18,7 +18,7 @@ sealed interface FieldType {
         UUID("Uuid", "Uuid", "Uuid", "Uuid.ZERO"),
         STRING("String", "String", "String", "\"\""),
         BYTES("byte[]", "byte[]", "Bytes", "new byte[0]"),
-        RECORDS("ByteBuffer", "ByteBuffer", "Records", "null");
+        RECORDS("Records", "Records", "Records", "null");
 
         final String javaType;
         final String boxedType;

@@ -43,6 +43,7 @@ final class MessageEmitter {
         for (String imported : List.of(
                 WIRE_PACKAGE + ".MessageType",
                 WIRE_PACKAGE + ".RawTaggedField",
+                WIRE_PACKAGE + ".Records",
                 WIRE_PACKAGE + ".RefusalConsumer",
                 WIRE_PACKAGE + ".SubjectConsumer",
                 WIRE_PACKAGE + ".TaggedFields",
@@ -51,7 +52,6 @@ final class MessageEmitter {
                 WIRE_PACKAGE + ".WireMessage",
                 WIRE_PACKAGE + ".WireReader",
                 WIRE_PACKAGE + ".WireWriter",
-                "java.nio.ByteBuffer",
                 "java.util.ArrayList",
                 "java.util.Arrays",
                 "java.util.List",
@@ -122,11 +122,13 @@ final class MessageEmitter {
             FieldSchema field = code.field();
             source.line("private " + field.javaType() + " " + field.name() + " = " + field.defaultValue() + ";");
         }
-        source.line("private List<RawTaggedField> unknownTaggedFields = new ArrayList<>();");
+        // Hardly any structure has unknown fields, so it gets a list of its own only when a caller asks for the list.
+        source.line("private List<RawTaggedField> unknownTaggedFields = List.of();");
         fields.forEach(code -> emitAccessors(code.field(), struct));
         source.blank()
                 .line("@Override")
                 .line("public List<RawTaggedField> unknownTaggedFields() {")
+                .line("unknownTaggedFields = RawTaggedField.changeable(unknownTaggedFields);")
                 .line("return unknownTaggedFields;")
                 .line("}");
         emitRead(struct, fields);
@@ -196,7 +198,7 @@ final class MessageEmitter {
         } else {
             lines.addAll(readTagged(struct, tagged));
         }
-        emitChoice(flexible, lines, List.of("unknownTaggedFields = new ArrayList<>();"));
+        emitChoice(flexible, lines, List.of("unknownTaggedFields = List.of();"));
     }
 
     private List<String> readTagged(StructSchema struct, List<FieldCode> tagged) {

@@ -144,7 +144,7 @@ final class SchemaReader {
             if (!text.isEmpty()) {
                 throw invalid(name, "has the default " + text + " (expected: null or none)");
             }
-            return type instanceof FieldType.Array ? "new ArrayList<>()" : "new " + type.javaType() + "()";
+            return type instanceof FieldType.Array ? "new ArrayList<>(0)" : "new " + type.javaType() + "()";
         }
         if (text.isEmpty()) {
             return scalar.zero;

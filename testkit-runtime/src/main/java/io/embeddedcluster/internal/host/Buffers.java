@@ -22,9 +22,11 @@ public final class Buffers {
             return pieces[0].slice();
         }
         ByteBuffer joined = ByteBuffer.allocate(size(pieces));
+        int position = 0;
         for (ByteBuffer piece : pieces) {
-            joined.put(piece.duplicate());
+            joined.put(position, piece, piece.position(), piece.remaining());
+            position += piece.remaining();
         }
-        return joined.flip();
+        return joined;
     }
 }

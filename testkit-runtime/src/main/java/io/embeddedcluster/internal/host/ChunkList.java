@@ -69,7 +69,9 @@ final class ChunkList {
         ByteBuffer room = gathering;
         if (room == null || room.remaining() < bytes.remaining()) {
             int needed = last.remaining() + bytes.remaining();
-            room = ByteBuffer.allocate(Math.min(BLOCK_BYTES, 2 * needed)).put(last.duplicate());
+            // Most files stay small. A file that has filled one block will probably fill the next block, too.
+            int capacity = length < BLOCK_BYTES ? Math.min(BLOCK_BYTES, 2 * needed) : BLOCK_BYTES;
+            room = ByteBuffer.allocate(capacity).put(last.duplicate());
             gathering = room;
         }
         room.put(bytes);
@@ -107,27 +109,35 @@ final class ChunkList {
 
     /** Returns the bytes: shared if one chunk has all of them, and otherwise copied. */
     ByteBuffer read(long position, int wanted) {
+        ByteBuffer[] parts = readParts(position, wanted);
+        return parts.length == 1 ? parts[0] : readOnly(Buffers.joined(parts));
+    }
+
+    /** Returns the bytes as views of their chunks. */
+    ByteBuffer[] readParts(long position, int wanted) {
         if (position < 0 || wanted < 0 || position + wanted > length) {
             throw new IllegalArgumentException(
                     "read of " + wanted + " bytes at " + position + " (expected: within " + length + " bytes)");
         }
         if (wanted == 0) {
-            return ByteBuffer.allocate(0).asReadOnlyBuffer();
+            return new ByteBuffer[0];
         }
-        int index = chunkAt(position);
-        int skipped = (int) (position - starts[index]);
-        ByteBuffer first = chunks[index];
-        if (first.remaining() - skipped >= wanted) {
-            return first.slice(first.position() + skipped, wanted).asReadOnlyBuffer();
-        }
-        ByteBuffer copy = ByteBuffer.allocate(wanted);
-        while (copy.hasRemaining()) {
-            ByteBuffer chunk = chunks[index++];
-            int taken = Math.min(copy.remaining(), chunk.remaining() - skipped);
-            copy.put(chunk.slice(chunk.position() + skipped, taken));
+        int first = chunkAt(position);
+        ByteBuffer[] parts = new ByteBuffer[chunkAt(position + wanted - 1) - first + 1];
+        int skipped = (int) (position - starts[first]);
+        int left = wanted;
+        for (int i = 0; i < parts.length; i++) {
+            ByteBuffer chunk = chunks[first + i];
+            int taken = Math.min(left, chunk.remaining() - skipped);
+            parts[i] = readOnly(chunk.slice(chunk.position() + skipped, taken));
+            left -= taken;
             skipped = 0;
         }
-        return copy.flip().asReadOnlyBuffer();
+        return parts;
+    }
+
+    private static ByteBuffer readOnly(ByteBuffer own) {
+        return own.isReadOnly() ? own : own.asReadOnlyBuffer();
     }
 
     ChunkList copy() {

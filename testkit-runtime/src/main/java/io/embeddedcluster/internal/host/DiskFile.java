@@ -33,6 +33,9 @@ public interface DiskFile {
      */
     ByteBuffer read(long position, int length);
 
+    /** Returns the same bytes as {@link #read}, but never copies them: each buffer is a read-only view of a part. */
+    ByteBuffer[] readParts(long position, int length);
+
     /** Truncates the file to this length, which must not exceed the present length. */
     void truncate(long length);
 

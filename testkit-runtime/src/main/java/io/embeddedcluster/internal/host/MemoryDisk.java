@@ -160,6 +160,12 @@ public final class MemoryDisk {
         }
 
         @Override
+        public ByteBuffer[] readParts(long position, int length) {
+            rules.pass(Effect.END_AT_READ, file.name());
+            return file.readParts(position, length);
+        }
+
+        @Override
         public void append(ByteBuffer... data) {
             mount.requireAlive();
             rules.pass(Effect.END_AT_WRITE, file.name());

@@ -43,6 +43,10 @@ final class MemoryFile {
         return written.read(position, length);
     }
 
+    ByteBuffer[] readParts(long position, int length) {
+        return written.readParts(position, length);
+    }
+
     /**
      * Appends data. The file keeps the buffers.
      *

@@ -141,7 +141,7 @@ final class RelayedExchanges {
                         each.name().equals(topic.name()) && each.topicId().equals(topic.topicId()))
                 .flatMap(each -> each.partitionData().stream())
                 .filter(each -> each.index() == partition && each.records() != null)
-                .flatMap(each -> RecordBatch.split(each.records().slice()).stream())
+                .flatMap(each -> RecordBatch.split(each.records().bytes()).stream())
                 .toList();
     }
 }

@@ -3,10 +3,11 @@ package io.embeddedcluster.internal.kafka.fetcher;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The follower's side of its fetch session with one leader. A request contains only the partitions that have changed since the last
@@ -19,7 +20,8 @@ final class FollowerFetchSession {
     private static final int NONE = 0;
     private static final int INITIAL_EPOCH = 0;
 
-    private final LinkedHashMap<TopicIdPartition, PartitionFetch> sessionPartitions = new LinkedHashMap<>();
+    private final Set<TopicIdPartition> leaving = new LinkedHashSet<>();
+    private Map<TopicIdPartition, RequestedPartition> partitions = new LinkedHashMap<>();
     private int id = NONE;
     private int nextEpoch = INITIAL_EPOCH;
     private boolean refused;
@@ -34,23 +36,44 @@ final class FollowerFetchSession {
         return nextEpoch == INITIAL_EPOCH;
     }
 
-    /** Returns a request for these partitions. The caller sets the fields that are not about partitions. */
-    FetchRequest next(Map<TopicIdPartition, RequestedPartition> wanted) {
+    /** {@return the partitions of the last request, including those that it did not name} */
+    Map<TopicIdPartition, RequestedPartition> partitions() {
+        return partitions;
+    }
+
+    /** Takes the partition out of the session with the next request, unless this request names it again. */
+    void forget(TopicIdPartition key) {
+        if (partitions.containsKey(key)) {
+            leaving.add(key);
+        }
+    }
+
+    /**
+     * Returns the next request. The caller sets the fields that are not about partitions.
+     *
+     * @param changed the partitions that may have changed since the last request; all partitions if the request {@linkplain #isFull is full}
+     * @param isLastOpen whether the last request still waits for its answer, and so needs its {@link #partitions} as they are
+     */
+    FetchRequest next(List<FollowedPartition> changed, boolean isLastOpen) {
         FetchRequest request = new FetchRequest().sessionId(id).sessionEpoch(nextEpoch);
         if (isFull()) {
-            sessionPartitions.clear();
+            partitions = new LinkedHashMap<>();
+            leaving.clear();
+        } else if (isLastOpen) {
+            partitions = new LinkedHashMap<>(partitions);
         }
-        wanted.forEach((key, asked) -> {
-            PartitionFetch fetch = asked.fetch();
-            if (!fetch.equals(sessionPartitions.put(key, fetch))) {
-                add(request, key, fetch);
+        for (FollowedPartition partition : changed) {
+            PartitionFetch fetch = partition.request();
+            RequestedPartition last = partitions.put(partition.key(), new RequestedPartition(partition, fetch));
+            if (last == null || !last.fetch().equals(fetch)) {
+                add(request, partition.key(), fetch);
             }
-        });
-        if (sessionPartitions.size() > wanted.size()) {
-            List<TopicIdPartition> forgotten = new ArrayList<>(sessionPartitions.keySet());
-            forgotten.removeAll(wanted.keySet());
-            forgotten.forEach(key -> forget(request, key));
-            sessionPartitions.keySet().removeAll(forgotten);
+            leaving.remove(partition.key());
+        }
+        if (!leaving.isEmpty()) {
+            partitions.keySet().stream().filter(leaving::contains).forEach(key -> forget(request, key));
+            leaving.forEach(partitions::remove);
+            leaving.clear();
         }
         if (!isFull()) {
             nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;

@@ -8,11 +8,13 @@ import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.peer.BrokerConnection;
 import io.embeddedcluster.internal.kafka.replica.FetchAnswer;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -32,7 +34,6 @@ final class FollowerFetcher {
 
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(20);
     private static final short VERSION = FetchRequest.HIGHEST_SUPPORTED_VERSION;
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     private final Host host;
     private final FetchSettings settings;
@@ -40,6 +41,10 @@ final class FollowerFetcher {
     private final LongSupplier brokerEpoch;
     private final Consumer<TopicPartition> onChange;
     private final TreeMap<TopicPartition, FollowedPartition> followed = new TreeMap<>();
+
+    /** The partitions that are not ready, or whose next fetch may differ from their last one. A fetch looks only at them. */
+    private final TreeMap<TopicPartition, FollowedPartition> unsettled = new TreeMap<>();
+
     private final FollowerFetchSession session = new FollowerFetchSession();
     private @Nullable BrokerConnection connection;
     private Timers.@Nullable Timer reconnect;
@@ -65,13 +70,24 @@ final class FollowerFetcher {
     void add(FollowedReplica replica) {
         followed.put(
                 replica.topicPartition(), new FollowedPartition(host, settings, replica, onChange, this::readyAgain));
+        changed(replica.topicPartition());
         hasNewPartitions = true;
+    }
+
+    /** The next fetch of this partition may differ from the last one. */
+    void changed(TopicPartition topicPartition) {
+        FollowedPartition partition = followed.get(topicPartition);
+        if (partition != null) {
+            unsettled.put(topicPartition, partition);
+        }
     }
 
     void remove(TopicPartition topicPartition) {
         FollowedPartition removed = followed.remove(topicPartition);
         if (removed != null) {
+            unsettled.remove(topicPartition);
             removed.end();
+            session.forget(removed.key());
         }
     }
 
@@ -87,6 +103,7 @@ final class FollowerFetcher {
         stopped = true;
         followed.values().forEach(FollowedPartition::end);
         followed.clear();
+        unsettled.clear();
         if (reconnect != null) {
             reconnect.cancel();
         }
@@ -117,28 +134,42 @@ final class FollowerFetcher {
         if (stopped || reconnect != null || !maySend) {
             return;
         }
-        Map<TopicIdPartition, RequestedPartition> requested = new LinkedHashMap<>(2 * followed.size());
-        for (FollowedPartition partition : followed.values()) {
-            if (partition.isReady()) {
-                requested.put(partition.key(), new RequestedPartition(partition, partition.request()));
-            }
+        if (session.isFull()) {
+            unsettled.putAll(followed);
         }
-        if (!requested.isEmpty()) {
+        List<FollowedPartition> changed = takeReady();
+        if (unsettled.size() < followed.size()) {
             hasNewPartitions = false;
             // A second fetch would continue the session that the answer to a full fetch creates. So a full fetch asks
             // for an answer at once.
             maySendSecond = !session.isFull();
-            send(requested);
+            send(changed);
         }
     }
 
-    private void send(Map<TopicIdPartition, RequestedPartition> requested) {
+    /** Returns the unsettled partitions that are ready. The other ones leave the session, and stay unsettled. */
+    private List<FollowedPartition> takeReady() {
+        List<FollowedPartition> ready = new ArrayList<>(unsettled.size());
+        for (Iterator<FollowedPartition> each = unsettled.values().iterator(); each.hasNext(); ) {
+            FollowedPartition partition = each.next();
+            if (partition.isReady()) {
+                ready.add(partition);
+                each.remove();
+            } else {
+                session.forget(partition.key());
+            }
+        }
+        return ready;
+    }
+
+    private void send(List<FollowedPartition> changed) {
         boolean isWorthWaiting = !session.isFull() || session.isRefused();
-        FetchRequest request = session.next(requested)
+        FetchRequest request = session.next(changed, openFetches > 0)
                 .maxWaitMs(isWorthWaiting ? settings.waitMaxMillis() : 0)
                 .minBytes(settings.minBytes())
                 .maxBytes(settings.responseMaxBytes());
         request.replicaState().replicaId(settings.nodeId()).replicaEpoch(brokerEpoch.getAsLong());
+        Map<TopicIdPartition, RequestedPartition> requested = session.partitions();
         openFetches++;
         connection()
                 .ask(
@@ -187,6 +218,7 @@ final class FollowerFetcher {
                     RequestedPartition sent =
                             requested.get(new TopicIdPartition(topic.topicId(), data.partitionIndex()));
                     if (sent != null && isFollowed(sent.followed())) {
+                        changed(sent.followed().topicPartition());
                         sent.followed().fetched(sent.fetch().asFollower(), answer(data));
                         if (sent.followed().takeOffsetsLookup()) {
                             new LeaderOffsetsLookup(sent.followed(), settings.nodeId())
@@ -205,11 +237,11 @@ final class FollowerFetcher {
 
     private static FetchAnswer answer(FetchResponse.PartitionData data) {
         FetchResponse.EpochEndOffset diverging = data.divergingEpoch();
-        ByteBuffer records = data.records();
+        Records records = data.records();
         return new FetchAnswer(
                 ErrorCode.of(data.errorCode()),
                 diverging.endOffset() < 0 ? EpochEnd.UNKNOWN : new EpochEnd(diverging.epoch(), diverging.endOffset()),
-                records == null ? NOTHING.duplicate() : records,
+                (records == null ? Records.NONE : records).bytes(),
                 data.highWatermark(),
                 data.logStartOffset());
     }

@@ -35,6 +35,11 @@ public final class FollowerFetchers {
         byLeader.values().forEach(fetcher -> fetcher.remove(topicPartition));
     }
 
+    /** Retention has deleted the first records of a log. If this broker follows the partition, its next fetch says so. */
+    public void logStartRaised(TopicPartition topicPartition) {
+        byLeader.values().forEach(fetcher -> fetcher.changed(topicPartition));
+    }
+
     /** Begins to fetch added partitions, and stops the fetchers that have no partition left. */
     public void begin() {
         byLeader.values().removeIf(FollowerFetcher::endIfIdle);

@@ -1,11 +1,12 @@
 package io.embeddedcluster.internal.kafka.log;
 
+import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
 /**
- * The batches that a read has found. Their bytes are read from disk only when {@link #bytes()} is called, so a waiting fetch can check
+ * The batches that a read has found. Their bytes are read from disk only when {@link #parts()} is called, so a waiting fetch can check
  * often for new records. Valid only until the current task of the event loop ends.
  *
  * @param error NONE, or OFFSET_OUT_OF_RANGE
@@ -15,21 +16,26 @@ import java.util.function.Supplier;
  * @param source reads the bytes
  */
 public record LogRead(
-        ErrorCode error, int sizeBytes, long nextOffset, boolean isBeforeLaterSegment, Supplier<ByteBuffer> source) {
+        ErrorCode error, int sizeBytes, long nextOffset, boolean isBeforeLaterSegment, Supplier<ByteBuffer[]> source) {
 
-    private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0).asReadOnlyBuffer();
+    private static final ByteBuffer[] NO_BYTES = {};
 
     /** Returns a read that has found nothing. */
     public static LogRead nothingAt(long offset) {
-        return new LogRead(ErrorCode.NONE, 0, offset, false, NO_BYTES::duplicate);
+        return new LogRead(ErrorCode.NONE, 0, offset, false, () -> NO_BYTES);
     }
 
     static LogRead outOfRange(long offset) {
-        return new LogRead(ErrorCode.OFFSET_OUT_OF_RANGE, 0, offset, false, NO_BYTES::duplicate);
+        return new LogRead(ErrorCode.OFFSET_OUT_OF_RANGE, 0, offset, false, () -> NO_BYTES);
     }
 
     /** {@return whole batches, shared with the log; the first may begin before the requested offset} */
-    public ByteBuffer bytes() {
+    public ByteBuffer[] parts() {
         return source.get();
+    }
+
+    /** {@return the {@link #parts} in one buffer, which may be a copy} */
+    public ByteBuffer bytes() {
+        return Buffers.joined(parts());
     }
 }

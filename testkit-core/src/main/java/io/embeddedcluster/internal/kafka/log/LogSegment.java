@@ -195,7 +195,8 @@ final class LogSegment {
             nextOffset = endOffset(i);
         }
         int size = end - start;
-        return new LogRead(ErrorCode.NONE, size, nextOffset, endOffset < limitOffset, () -> file.read(start, size));
+        return new LogRead(
+                ErrorCode.NONE, size, nextOffset, endOffset < limitOffset, () -> file.readParts(start, size));
     }
 
     /** Truncates the segment before the batch that contains the offset. */

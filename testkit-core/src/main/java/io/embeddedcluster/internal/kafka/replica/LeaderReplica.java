@@ -38,6 +38,8 @@ public final class LeaderReplica implements ReplicaRole {
     /** Tickets of waiting produce requests; the key is the high watermark for which they wait. */
     private final NavigableMap<Long, List<Long>> waiting = new TreeMap<>();
 
+    private final Optional<LeaderReplica> asLeader = Optional.of(this); // each request asks several times
+
     private ReplicaSettings settings;
     private Set<Integer> aliveBrokers;
     private int leaderEpoch;
@@ -66,7 +68,7 @@ public final class LeaderReplica implements ReplicaRole {
 
     @Override
     public Optional<LeaderReplica> asLeader() {
-        return Optional.of(this);
+        return asLeader;
     }
 
     @Override
@@ -213,8 +215,7 @@ public final class LeaderReplica implements ReplicaRole {
         FollowerProgress progress = Objects.requireNonNull(before).afterFetch(fetch, log.endOffset(), nowMillis);
         if (before.isUnchangedBy(fetch) && isFullyReplicatedTo(follower)) {
             followers.put(follower, progress);
-            return FetchVerdict.Accepted
-                    .NOTHING_NEW; // the usual case, with perhaps thousands of idle partitions in each fetch
+            return FetchVerdict.Accepted.NOTHING_NEW;
         }
         long lowWatermarkBefore = lowWatermark();
         followers.put(follower, progress);
@@ -225,6 +226,34 @@ public final class LeaderReplica implements ReplicaRole {
         }
         effects.addAll(raiseHighWatermark(nowMillis));
         return new FetchVerdict.Accepted(effects);
+    }
+
+    /**
+     * {@return whether the follower has all records, and has just sent this fetch} Until this replica changes, more such fetches show only
+     * that the follower is alive. The caller may then report only the last one, with {@link #onIdleFetch}.
+     */
+    public boolean isIdle(int follower, FollowerFetch fetch) {
+        return repeats(follower, fetch)
+                && fetch.fetchOffset() == log.endOffset()
+                && proposal == null
+                && isFullyReplicatedTo(follower);
+    }
+
+    /**
+     * An {@linkplain #isIdle idle} follower has repeated its fetch. The caller must call this as soon as this replica has changed.
+     *
+     * @param fetchMillis the time of the last such fetch
+     */
+    public void onIdleFetch(int follower, FollowerFetch fetch, long fetchMillis) {
+        if (repeats(follower, fetch)) {
+            followers.computeIfPresent(
+                    follower, (id, progress) -> progress.afterFetch(fetch, fetch.fetchOffset(), fetchMillis));
+        }
+    }
+
+    private boolean repeats(int follower, FollowerFetch fetch) {
+        FollowerProgress progress = followers.get(follower);
+        return progress != null && progress.isUnchangedBy(fetch) && fetch.leaderEpoch() == leaderEpoch;
     }
 
     /** {@return whether all records are committed and the follower is in sync, so that a fetch without progress changes nothing} */
@@ -396,28 +425,29 @@ public final class LeaderReplica implements ReplicaRole {
                 least = Math.min(least, entry.getValue().endOffset());
             }
         }
-        List<ReplicaEffect> effects = new ArrayList<>();
-        if (least > highWatermark && !isUnderMinIsr() && elr.isEmpty()) {
-            highWatermark = least;
-            effects.add(new HighWatermarkRaised(highWatermark));
+        if (least <= highWatermark || isUnderMinIsr() || !elr.isEmpty()) {
+            return completeReplicated();
         }
+        highWatermark = least;
+        List<ReplicaEffect> effects = new ArrayList<>(2);
+        effects.add(new HighWatermarkRaised(highWatermark));
         effects.addAll(completeReplicated());
         return effects;
     }
 
     private List<ReplicaEffect> completeReplicated() {
-        NavigableMap<Long, List<Long>> replicated = waiting.headMap(highWatermark, true);
-        if (replicated.isEmpty()) {
+        if (waiting.isEmpty() || waiting.firstKey() > highWatermark) {
             return List.of();
         }
         ErrorCode outcome = rules.isUnderMinIsr(maximalIsr().size(), effectiveMinIsr())
                 ? ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND
                 : ErrorCode.NONE;
         List<ReplicaEffect> effects = new ArrayList<>();
-        replicated
-                .values()
-                .forEach(tickets -> tickets.forEach(ticket -> effects.add(new CompleteProduce(ticket, outcome))));
-        replicated.clear();
+        while (!waiting.isEmpty() && waiting.firstKey() <= highWatermark) {
+            for (long ticket : waiting.pollFirstEntry().getValue()) {
+                effects.add(new CompleteProduce(ticket, outcome));
+            }
+        }
         return effects;
     }
 

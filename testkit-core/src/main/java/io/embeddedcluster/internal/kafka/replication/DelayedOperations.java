@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ public final class DelayedOperations {
 
     private final Host host;
     private final LinkedHashSet<Waiting> waiting = new LinkedHashSet<>();
-    private final LinkedHashSet<TopicPartition> woken = new LinkedHashSet<>();
+    private Set<TopicPartition> woken = new LinkedHashSet<>();
     private boolean scheduled;
 
     /** Uses the timers and the event loop of this host. */
@@ -37,7 +37,17 @@ public final class DelayedOperations {
      * @param timeout the time after which the operation {@linkplain DelayedOperation#expire expires}; not negative
      */
     public Wait tryOrWait(DelayedOperation operation, Collection<TopicPartition> partitions, Duration timeout) {
-        Waiting latest = new Waiting(operation, partitions);
+        return tryOrWait(operation, changed -> !Collections.disjoint(partitions, changed), timeout);
+    }
+
+    /**
+     * Tries the operation now, and lets it wait if it does not complete.
+     *
+     * @param watchesAny returns whether the operation watches one of these changed partitions
+     * @param timeout the time after which the operation {@linkplain DelayedOperation#expire expires}; not negative
+     */
+    public Wait tryOrWait(DelayedOperation operation, Predicate<Set<TopicPartition>> watchesAny, Duration timeout) {
+        Waiting latest = new Waiting(operation, watchesAny);
         if (!operation.tryComplete()) {
             waiting.add(latest);
             latest.waitAtMost(operation
@@ -63,11 +73,13 @@ public final class DelayedOperations {
 
     private void tryWoken() {
         scheduled = false;
-        Set<TopicPartition> changed = Set.copyOf(woken);
-        woken.clear();
+        Set<TopicPartition> changed = woken;
+        woken = new LinkedHashSet<>(2);
         // Goes through all operations. An index by partition would need a thousand entries for an operation that
         // watches a thousand partitions.
-        List.copyOf(waiting).forEach(one -> one.tryAgain(changed));
+        for (Waiting one : waiting.toArray(new Waiting[0])) {
+            one.tryAgain(changed);
+        }
     }
 
     /** A handle of an operation that may be waiting. After its completion, both methods do nothing. */
@@ -83,17 +95,17 @@ public final class DelayedOperations {
     private final class Waiting implements Wait {
 
         private final DelayedOperation operation;
-        private final Collection<TopicPartition> partitions;
+        private final Predicate<Set<TopicPartition>> watchesAny;
         private Timers.@Nullable Timer timer;
         private long deadlineNanos;
 
-        Waiting(DelayedOperation operation, Collection<TopicPartition> partitions) {
+        Waiting(DelayedOperation operation, Predicate<Set<TopicPartition>> watchesAny) {
             this.operation = operation;
-            this.partitions = partitions;
+            this.watchesAny = watchesAny;
         }
 
         void tryAgain(Set<TopicPartition> changed) {
-            if (waiting.contains(this) && !Collections.disjoint(partitions, changed)) {
+            if (waiting.contains(this) && watchesAny.test(changed)) {
                 guarded(() -> {
                     if (operation.tryAgain(changed)) {
                         cancel();

@@ -38,6 +38,7 @@ final class EffectRunner {
 
     void run(HostedReplica hosted, List<ReplicaEffect> effects) {
         if (!effects.isEmpty()) {
+            hosted.wakeFollowers();
             ReplicaEffect.Handler handler = new Effects(hosted);
             effects.forEach(effect -> effect.applyTo(handler));
         }

@@ -2,10 +2,12 @@ package io.embeddedcluster.internal.kafka.replication;
 
 import io.embeddedcluster.internal.kafka.log.PartitionLog;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.replica.Replica;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A replica on this broker: its log, its role, and the latest metadata of its partition. */
@@ -15,10 +17,14 @@ final class HostedReplica {
     private final Uuid topicId;
     private final PartitionLog log;
     private final Replica replica;
+    private final HostedReplicas.Lookup asLookup = new HostedReplicas.Lookup(this, ErrorCode.NONE);
     private PartitionImage partition;
     private TopicSettings settings;
     private @Nullable PartitionImage latest;
     private Set<Integer> eligible = Set.of();
+
+    /** By node id. */
+    private final TreeMap<Integer, IdleFollower> idleFollowers = new TreeMap<>();
 
     HostedReplica(
             TopicPartition topicPartition,
@@ -37,6 +43,11 @@ final class HostedReplica {
 
     TopicPartition topicPartition() {
         return topicPartition;
+    }
+
+    /** {@return the result of a lookup that finds this replica} */
+    HostedReplicas.Lookup asLookup() {
+        return asLookup;
     }
 
     Uuid topicId() {
@@ -76,6 +87,27 @@ final class HostedReplica {
         boolean areNew = !value.equals(settings);
         settings = value;
         return areNew;
+    }
+
+    /** Wakes this follower at the next change of the replica. */
+    void addIdle(int nodeId, IdleFollower follower) {
+        wakeFollower(nodeId);
+        idleFollowers.put(nodeId, follower);
+    }
+
+    /** Wakes the follower, if it is idle. */
+    void wakeFollower(int nodeId) {
+        IdleFollower follower = idleFollowers.remove(nodeId);
+        if (follower != null) {
+            follower.wake();
+        }
+    }
+
+    /** Wakes all idle followers. Code that changes the offsets of the log or the role of the replica must call this. */
+    void wakeFollowers() {
+        while (!idleFollowers.isEmpty()) {
+            wakeFollower(idleFollowers.firstKey());
+        }
     }
 
     /** {@return whether a request with this topic id means this replica; a zero id means that the request has only the topic's name} */

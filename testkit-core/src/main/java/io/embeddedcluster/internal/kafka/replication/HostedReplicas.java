@@ -192,7 +192,7 @@ public final class HostedReplicas {
     Lookup lookup(TopicPartition topicPartition) {
         HostedReplica found = hosted.get(topicPartition);
         if (found != null && !stopped) {
-            return new Lookup(found, ErrorCode.NONE);
+            return found.asLookup();
         }
         boolean isKnown = image.get().partition(topicPartition).isPresent();
         return new Lookup(null, isKnown ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -337,7 +337,7 @@ public final class HostedReplicas {
             tasks.every(
                     Duration.ofMillis(brokerConfig.get().longValue("replica.high.watermark.checkpoint.interval.ms")),
                     this::checkpointHighWatermarks);
-            new LogMaintenance(host, brokerConfig, hosted.values(), rules, observer).begin(tasks);
+            new LogMaintenance(host, brokerConfig, hosted.values(), fetchers, rules, observer).begin(tasks);
         }
     }
 
@@ -365,6 +365,7 @@ public final class HostedReplicas {
         tasks.stop();
         fetchers.stop();
         leaderships.endAll();
+        hosted.values().forEach(HostedReplica::wakeFollowers);
         checkpointHighWatermarks();
         List<HostedReplica> open = List.copyOf(hosted.values());
         if (open.isEmpty()) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.kafka.replication;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.internal.kafka.fetcher.FollowerFetchers;
 import io.embeddedcluster.internal.kafka.record.RecordFormatException;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
 import io.embeddedcluster.internal.observer.NodeObserver;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  * @param host the host, whose clock is used
  * @param config the broker's current settings
  * @param replicas the hosted replicas; a live view
+ * @param fetchers report the log start offsets of followers to their leaders
  * @param rules decides which records may be deleted
  * @param observer receives an event before records are deleted
  */
@@ -25,6 +27,7 @@ record LogMaintenance(
         Host host,
         Supplier<BrokerConfig> config,
         Collection<HostedReplica> replicas,
+        FollowerFetchers fetchers,
         BrokerRules rules,
         NodeObserver observer) {
 
@@ -84,6 +87,8 @@ record LogMaintenance(
                                 replica.topicPartition().partition(),
                                 startOffset)));
         if (isDeleted) {
+            replica.wakeFollowers();
+            fetchers.logStartRaised(replica.topicPartition());
             host.journal()
                     .record(
                             "old-segments-deleted",

@@ -53,6 +53,7 @@ public final class RecordDeleter {
                 topicPartition.partition(),
                 Math.max(before, hosted.log().startOffset())));
         hosted.log().raiseStartOffset(before);
+        hosted.wakeFollowers();
         delayed.wake(topicPartition); // waiting fetches of followers return the new log start offset
         return progress(topicPartition, new RecordDeletion(ErrorCode.NONE, before, -1));
     }

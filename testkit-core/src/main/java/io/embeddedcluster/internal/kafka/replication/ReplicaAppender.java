@@ -108,6 +108,7 @@ public final class ReplicaAppender {
 
     private ProduceResult appended(HostedReplica hosted, LeaderReplica leader, AppendResult.Appended appended) {
         if (!appended.isDuplicate()) {
+            hosted.wakeFollowers();
             delayed.wake(hosted.topicPartition());
             hosted.log().whenConfirmed(hosted.log().endOffset(), () -> confirmed(hosted, leader));
         }

@@ -173,10 +173,34 @@ public final class ReplicaReader {
             }
             Optional<ReplicaRead> refused =
                     isNew && params.isFromFollower() ? updateProgress(hosted, fetch) : findDivergence(hosted, fetch);
-            return refused.orElseGet(() -> readRecords(hosted, fetch, maxBytes, atLeastOneBatch));
+            return refused.isPresent() ? refused.get() : readRecords(hosted, fetch, maxBytes, atLeastOneBatch);
+        }
+
+        /** {@return the time of this read} */
+        public long nowMillis() {
+            return nowMillis;
+        }
+
+        /**
+         * Lets a session leave out a partition that this reader has just read, until the partition changes.
+         *
+         * @return empty unless the fetcher is an idle follower
+         */
+        public Optional<IdleFollower> leaveOut(
+                TopicPartition topicPartition, PartitionFetch fetch, IdleFollower.Session session) {
+            HostedReplica hosted = replicas.lookup(topicPartition).replicaOrNull();
+            LeaderReplica leader =
+                    hosted == null ? null : hosted.replica().leader().orElse(null);
+            if (hosted == null || leader == null || !leader.isIdle(params.replicaId(), fetch.asFollower())) {
+                return Optional.empty();
+            }
+            IdleFollower idle = new IdleFollower(leader, params.replicaId(), fetch.asFollower(), session);
+            hosted.addIdle(params.replicaId(), idle);
+            return Optional.of(idle);
         }
 
         private Optional<ReplicaRead> updateProgress(HostedReplica hosted, PartitionFetch fetch) {
+            hosted.wakeFollower(params.replicaId()); // in case it is idle in another session
             LeaderReplica leader = hosted.replica().leader().orElse(null);
             if (brokerEpochError != ErrorCode.NONE || leader == null) {
                 return Optional.of(

@@ -88,11 +88,11 @@ public final class KafkaFrameDecoder {
         }
         int length = checkedLength(peekLength());
         if (arrivedBytes - LENGTH_BYTES >= length) {
-            take(LENGTH_BYTES);
+            advance(arrived.getFirst(), LENGTH_BYTES);
             return Optional.of(take(length));
         }
         if (length > LONG_FRAME_BYTES && grantsBuffer.test(length)) {
-            take(LENGTH_BYTES);
+            advance(arrived.getFirst(), LENGTH_BYTES);
             longFrame = ByteBuffer.allocate(length);
             return collect(longFrame);
         }
@@ -118,6 +118,7 @@ public final class KafkaFrameDecoder {
         return Optional.of(frame.flip());
     }
 
+    /** Afterwards, the first piece has the whole length field. */
     private int peekLength() {
         ByteBuffer first = arrived.getFirst();
         if (first.remaining() < LENGTH_BYTES) {

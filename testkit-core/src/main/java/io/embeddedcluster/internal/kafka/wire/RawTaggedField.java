@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.kafka.wire;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A tagged field that the schema does not know. Its bytes are neither copied nor modified. */
@@ -46,5 +48,10 @@ public final class RawTaggedField {
     @Override
     public String toString() {
         return "tag " + tag + " (" + data.length + " bytes)";
+    }
+
+    /** {@return the same list if it can be changed, or else a copy that can} */
+    public static List<RawTaggedField> changeable(List<RawTaggedField> fields) {
+        return fields instanceof ArrayList ? fields : new ArrayList<>(fields);
     }
 }

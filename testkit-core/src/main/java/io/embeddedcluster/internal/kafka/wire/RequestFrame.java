@@ -39,14 +39,15 @@ public record RequestFrame(ApiKey api, RequestHeader header, ByteBuffer body) {
      */
     public static RequestFrame parse(ByteBuffer frame) {
         ByteBuffer rest = frame.slice();
-        WireReader peek = new WireReader(frame.slice());
-        short id = peek.readInt16("RequestHeader.requestApiKey");
-        short version = peek.readInt16("RequestHeader.requestApiVersion");
+        WireReader in = new WireReader(rest);
+        short id = in.readInt16("RequestHeader.requestApiKey");
+        short version = in.readInt16("RequestHeader.requestApiVersion");
         ApiKey api = ApiKey.forId(id)
                 .orElseThrow(() -> new WireFormatException(0, "RequestHeader.requestApiKey", "unknown API key " + id));
         RequestHeader header = new RequestHeader();
-        header.read(new WireReader(rest), api.requestHeaderVersion(version));
-        return new RequestFrame(api, header, rest.slice());
+        rest.rewind();
+        header.read(in, api.requestHeaderVersion(version));
+        return new RequestFrame(api, header, rest);
     }
 
     /** {@return the version of the request} */

@@ -29,8 +29,9 @@ public record ResponseFrame(int correlationId, ByteBuffer content) {
      * @throws WireFormatException if the frame is too short
      */
     public static ResponseFrame parse(ByteBuffer frame) {
-        return new ResponseFrame(
-                new WireReader(frame.slice()).readInt32("ResponseHeader.correlationId"), frame.slice());
+        ByteBuffer content = frame.slice();
+        int correlationId = new WireReader(content).readInt32("ResponseHeader.correlationId");
+        return new ResponseFrame(correlationId, content.rewind());
     }
 
     /**

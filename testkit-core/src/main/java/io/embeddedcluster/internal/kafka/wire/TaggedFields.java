@@ -1,14 +1,16 @@
 package io.embeddedcluster.internal.kafka.wire;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The tagged fields of one structure while it is written: fields of the schema whose value is not the default, and unknown fields. */
 public final class TaggedFields {
 
+    private static final int USUAL_FIELD_BYTES = 16;
+
     /** Sorted by tag, because the protocol requires ascending order. */
-    private final TreeMap<Integer, WireWriter> fields = new TreeMap<>();
+    private final List<RawTaggedField> fields = new ArrayList<>(0);
 
     /**
      * Begins with the unknown fields.
@@ -17,7 +19,7 @@ public final class TaggedFields {
      */
     public TaggedFields(List<RawTaggedField> unknown) {
         for (RawTaggedField field : unknown) {
-            put(field.tag(), content -> content.writeRaw(field.data()));
+            add(field);
         }
     }
 
@@ -28,19 +30,29 @@ public final class TaggedFields {
      * @throws IllegalArgumentException if there already is a field with this tag
      */
     public void put(int tag, Consumer<WireWriter> content) {
-        WireWriter writer = new WireWriter();
+        WireWriter writer = new WireWriter(USUAL_FIELD_BYTES);
         content.accept(writer);
-        if (fields.putIfAbsent(tag, writer) != null) {
-            throw new IllegalArgumentException("two tagged fields with tag " + tag);
+        add(new RawTaggedField(tag, writer.toByteArray()));
+    }
+
+    private void add(RawTaggedField field) {
+        int index = fields.size();
+        while (index > 0 && fields.get(index - 1).tag() > field.tag()) {
+            index--;
         }
+        if (index > 0 && fields.get(index - 1).tag() == field.tag()) {
+            throw new IllegalArgumentException("two tagged fields with tag " + field.tag());
+        }
+        fields.add(index, field);
     }
 
     void writeTo(WireWriter out) {
         out.writeUnsignedVarint(fields.size());
-        fields.forEach((tag, content) -> {
-            out.writeUnsignedVarint(tag);
-            out.writeUnsignedVarint(content.size());
-            out.writeAll(content);
-        });
+        for (RawTaggedField field : fields) {
+            byte[] data = field.data();
+            out.writeUnsignedVarint(field.tag());
+            out.writeUnsignedVarint(data.length);
+            out.writeRaw(data);
+        }
     }
 }

@@ -156,12 +156,12 @@ public final class WireReader {
     }
 
     /** Reads a batch of records, without copying: the result shares the bytes of the buffer that is read. */
-    public ByteBuffer readRecords(String field, boolean compact) {
+    public Records readRecords(String field, boolean compact) {
         return required(field, readNullableRecords(field, compact));
     }
 
     /** Reads a batch of records or null, without copying: the result shares the bytes of the buffer that is read. */
-    public @Nullable ByteBuffer readNullableRecords(String field, boolean compact) {
+    public @Nullable Records readNullableRecords(String field, boolean compact) {
         int from = position();
         int length = readLength(field, compact);
         if (isNullLength(field, from, length)) {
@@ -169,7 +169,7 @@ public final class WireReader {
         }
         ByteBuffer records = buffer.slice(buffer.position(), length);
         buffer.position(buffer.position() + length);
-        return records;
+        return Records.of(records);
     }
 
     /**
@@ -252,7 +252,7 @@ public final class WireReader {
         if (count > MAX_TAGGED_FIELDS) {
             throw new WireFormatException(first, struct, count + " tagged fields (limit: " + MAX_TAGGED_FIELDS + ")");
         }
-        List<RawTaggedField> unknown = new ArrayList<>(0);
+        List<RawTaggedField> unknown = List.of();
         for (int i = 0; i < count; i++) {
             int from = position();
             int tag = readUnsignedVarint(struct);
@@ -263,6 +263,7 @@ public final class WireReader {
             if (!known.test(tag)) {
                 byte[] data = new byte[size];
                 buffer.get(data);
+                unknown = RawTaggedField.changeable(unknown);
                 unknown.add(new RawTaggedField(tag, data));
             }
             if (buffer.hasRemaining()) {

@@ -21,18 +21,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WireWriter {
 
-    private static final int INITIAL_CAPACITY = 128;
+    /** Enough for a follower's fetch of one partition, which is the most frequent message. */
+    private static final int INITIAL_CAPACITY = 144;
 
     /** Finished pieces, in order. */
-    private final List<ByteBuffer> pieces = new ArrayList<>();
+    private final List<ByteBuffer> pieces = new ArrayList<>(0);
 
     private int piecesBytes;
 
     /** The current piece is {@code chunk[pieceStart, position)}. The bytes before it belong to finished pieces. */
-    private byte[] chunk = new byte[INITIAL_CAPACITY];
+    private byte[] chunk;
 
     private int pieceStart;
     private int position;
+
+    /** Begins without bytes. */
+    public WireWriter() {
+        this(INITIAL_CAPACITY);
+    }
+
+    WireWriter(int expectedBytes) {
+        chunk = new byte[expectedBytes];
+    }
 
     /** {@return how many bytes were written} */
     public int size() {
@@ -51,6 +61,9 @@ public final class WireWriter {
 
     /** {@return a copy of all written bytes} */
     public byte[] toByteArray() {
+        if (pieces.isEmpty()) {
+            return Arrays.copyOf(chunk, position);
+        }
         ByteBuffer all = ByteBuffer.allocate(size());
         toBuffers().forEach(all::put);
         return all.array();
@@ -62,9 +75,9 @@ public final class WireWriter {
         out.writeInt32(0);
         header.write(out, headerVersion);
         body.write(out, version);
-        List<ByteBuffer> buffers = out.toBuffers();
-        buffers.get(0).putInt(0, out.size() - Integer.BYTES);
-        return buffers;
+        out.finishPiece();
+        out.pieces.get(0).putInt(0, out.size() - Integer.BYTES);
+        return out.pieces;
     }
 
     /** Writes one byte, 0 or 1. */
@@ -186,13 +199,15 @@ public final class WireWriter {
         }
     }
 
-    /** Writes the remaining bytes of a buffer, or null, without copying and without moving the buffer's position. */
-    public void writeNullableRecords(@Nullable ByteBuffer value, boolean compact) {
+    /** Writes records or null, without copying them and without moving the positions of their buffers. */
+    public void writeNullableRecords(@Nullable Records value, boolean compact) {
         if (value == null) {
             writeLength(-1, compact);
         } else {
-            writeLength(value.remaining(), compact);
-            share(value.slice());
+            writeLength(value.sizeBytes(), compact);
+            for (ByteBuffer part : value.parts()) {
+                share(part.slice());
+            }
         }
     }
 
@@ -221,7 +236,10 @@ public final class WireWriter {
 
     /** Writes an array of structures. */
     public <T extends WireMessage> void writeStructs(List<T> value, boolean compact, short version) {
-        writeArray(value, compact, struct -> struct.write(this, version));
+        writeLength(value.size(), compact);
+        for (T struct : value) {
+            struct.write(this, version);
+        }
     }
 
     /** Writes an array of structures, or null. */
@@ -268,11 +286,6 @@ public final class WireWriter {
         reserve(value.length);
         System.arraycopy(value, 0, chunk, position, value.length);
         position += value.length;
-    }
-
-    /** Writes all bytes of another writer. */
-    void writeAll(WireWriter other) {
-        other.toBuffers().forEach(this::share);
     }
 
     /** Throws if a field is null, but is required in this version. */
@@ -328,8 +341,7 @@ public final class WireWriter {
         if (chunk.length - position < bytes) {
             int written = position - pieceStart;
             int capacity = Math.max(chunk.length * 2, Math.addExact(written, bytes));
-            byte[] larger = Arrays.copyOf(Arrays.copyOfRange(chunk, pieceStart, position), capacity);
-            chunk = larger;
+            chunk = Arrays.copyOfRange(chunk, pieceStart, Math.addExact(pieceStart, capacity));
             pieceStart = 0;
             position = written;
         }

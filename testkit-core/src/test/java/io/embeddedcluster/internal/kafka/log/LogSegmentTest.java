@@ -27,9 +27,9 @@ class LogSegmentTest {
         LogRead found = segment.read(0, Integer.MAX_VALUE, 3, true);
 
         assertThat(found.sizeBytes()).isEqualTo(first.sizeBytes() + second.sizeBytes());
-        assertThat(calls).doesNotContain("read");
+        assertThat(calls).doesNotContain("read", "readParts");
         assertThat(found.bytes().remaining()).isEqualTo(found.sizeBytes());
-        assertThat(calls).containsOnlyOnce("read");
+        assertThat(calls).containsOnlyOnce("readParts").doesNotContain("read");
     }
 
     private DiskFile recorded(DiskFile target) {

@@ -103,7 +103,7 @@ final class PartitionReader {
         Queue<AbortedTransaction> next = new ArrayDeque<>(returned.stream()
                 .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
                 .toList());
-        for (RecordBatch batch : RecordBatch.split(data.records())) {
+        for (RecordBatch batch : RecordBatch.split(data.records().bytes())) {
             while (!next.isEmpty() && next.element().firstOffset() <= batch.lastOffset()) {
                 aborted.add(next.remove().producerId());
             }

@@ -157,7 +157,7 @@ final class SimulatedConsumer {
                 position = Math.min(position, diverging);
                 lastEpoch = data.divergingEpoch().epoch();
             } else if (data.records() != null) {
-                read(data.records());
+                read(data.records().bytes());
             }
             return true;
         }

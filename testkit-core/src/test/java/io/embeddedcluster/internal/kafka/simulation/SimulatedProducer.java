@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdRequest;
 import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
@@ -186,7 +187,9 @@ final class SimulatedProducer {
             batch.leaderEpoch = promises.newestEpochLedBy(nodeId, partition);
             TopicProduceData topic = new TopicProduceData().topicId(partition.topicId());
             topic.partitionData()
-                    .add(new PartitionProduceData().index(partition.number()).records(batch.content.bytes()));
+                    .add(new PartitionProduceData()
+                            .index(partition.number())
+                            .records(Records.of(batch.content.bytes())));
             ProduceRequest request = new ProduceRequest().acks(acks).timeoutMs(500);
             request.topicData().add(topic);
             workload.count("produces with acks=" + acks + (isIdempotent ? ", idempotent" : ""));

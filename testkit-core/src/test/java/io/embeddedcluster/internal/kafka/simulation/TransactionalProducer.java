@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.AddOffsetsToTxnRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AddOffsetsToTxnResponse;
 import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnRequest;
@@ -170,7 +171,7 @@ final class TransactionalProducer {
         short version = (short) (isVersion2 ? 12 : 11);
         TopicProduceData topic = new TopicProduceData().name(partition.topic());
         topic.partitionData()
-                .add(new PartitionProduceData().index(partition.number()).records(batch.bytes()));
+                .add(new PartitionProduceData().index(partition.number()).records(Records.of(batch.bytes())));
         ProduceRequest request = new ProduceRequest()
                 .transactionalId(transactionalId)
                 .acks((short) -1)

@@ -238,8 +238,8 @@ public record MessagePair(MessageType<?> type, Class<? extends Message> real) {
         if (value instanceof Uuid id && type != Uuid.class) {
             return new org.apache.kafka.common.Uuid(id.mostSignificantBits(), id.leastSignificantBits());
         }
-        if (value instanceof ByteBuffer records && type != ByteBuffer.class) {
-            return MemoryRecords.readableRecords(records.duplicate());
+        if (value instanceof Records records && type != Records.class) {
+            return MemoryRecords.readableRecords(records.bytes());
         }
         if (value instanceof byte[] bytes && type == ByteBuffer.class) {
             return ByteBuffer.wrap(bytes);

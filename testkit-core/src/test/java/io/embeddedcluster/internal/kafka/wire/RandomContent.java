@@ -98,7 +98,7 @@ public final class RandomContent {
             case "STRING", "COMPACT_STRING", "NULLABLE_STRING", "COMPACT_NULLABLE_STRING" -> string();
             case "BYTES", "COMPACT_BYTES", "NULLABLE_BYTES", "COMPACT_NULLABLE_BYTES" -> bytes(length(1_000));
             case "RECORDS", "COMPACT_RECORDS", "NULLABLE_RECORDS", "COMPACT_NULLABLE_RECORDS" ->
-                ByteBuffer.wrap(bytes(length(10_000)));
+                Records.of(ByteBuffer.wrap(bytes(length(10_000))));
             default -> throw new IllegalArgumentException("a type that this test does not know: " + type);
         };
     }

@@ -107,7 +107,7 @@ class WireReaderTest {
         WireReader in = new WireReader(bytes);
         in.readInt8("f");
 
-        ByteBuffer records = in.readRecords("f", false);
+        ByteBuffer records = in.readRecords("f", false).bytes();
 
         bytes.put(6, (byte) 88);
         assertThat(records).isEqualTo(ByteBuffer.wrap(new byte[] {7, 88}));

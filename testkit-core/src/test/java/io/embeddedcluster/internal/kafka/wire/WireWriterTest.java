@@ -19,15 +19,17 @@ class WireWriterTest {
     @Test
     void recordsAreGatheredWithoutACopyAndWithoutMovingThem() {
         ByteBuffer log = ByteBuffer.wrap(new byte[10_000]).position(1_000).limit(9_000);
-        PartitionData partition = new PartitionData().records(log);
+        ByteBuffer later = ByteBuffer.wrap(new byte[500]);
+        PartitionData partition = new PartitionData().records(Records.of(log, later));
         FetchResponse response = new FetchResponse()
                 .responses(List.of(new FetchableTopicResponse().topic("orders").partitions(List.of(partition))));
 
         List<ByteBuffer> frame = ResponseFrame.encode(ApiKey.FETCH, (short) 12, 1, response);
 
         log.put(1_000, (byte) 88);
-        assertThat(frame).hasSize(3);
-        assertThat(frame.get(1)).isEqualTo(log);
+        later.put(0, (byte) 89);
+        assertThat(frame).hasSize(4);
+        assertThat(frame.subList(1, 3)).containsExactly(log, later);
         assertThat(log.position()).isEqualTo(1_000);
     }
 
@@ -38,7 +40,7 @@ class WireWriterTest {
         for (int i = 0; i < 500; i++) {
             ByteBuffer records = ByteBuffer.allocate(i % 7).put(0, new byte[i % 7]);
             out.writeInt64(i);
-            out.writeNullableRecords(records, false);
+            out.writeNullableRecords(Records.of(records), false);
             out.writeRaw(new byte[i % 50]);
             expected.putLong(i).putInt(i % 7).put(records.duplicate()).put(new byte[i % 50]);
         }

@@ -36,27 +36,32 @@ final class LiveTimers implements Timers {
 
     @Override
     public Timer schedule(Duration delay, Runnable task) {
-        return schedule(delay.minus(delay.dividedBy(TOLERATED_LAG)), delay.toNanos(), task);
+        long asked = nanos(delay);
+        return schedule(asked - asked / TOLERATED_LAG, asked, task);
     }
 
     @Override
     public Timer scheduleLoosely(Duration delay, Runnable task) {
-        long asked = delay.toNanos();
+        long asked = nanos(delay);
         long untilUpdate = ClusterClock.untilUpdate(asked);
-        return schedule(delay, untilUpdate - asked <= asked ? untilUpdate : asked, task);
+        return schedule(asked, untilUpdate - asked <= asked ? untilUpdate : asked, task);
+    }
+
+    private static long nanos(Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("delay: " + delay + " (expected: not negative)");
+        }
+        return delay.toNanos();
     }
 
     /**
      * Schedules a task.
      *
-     * @param least how much cluster time must pass before the task runs
+     * @param leastNanos how much cluster time must pass before the task runs
      * @param wakeAfterNanos how much system time passes before the timer first checks the cluster time
      */
-    private Timer schedule(Duration least, long wakeAfterNanos, Runnable task) {
-        if (least.isNegative()) {
-            throw new IllegalArgumentException("delay: " + least + " (expected: not negative)");
-        }
-        LiveTimer timer = new LiveTimer(clock.nanos() + least.toNanos(), task, wakeAfterNanos);
+    private Timer schedule(long leastNanos, long wakeAfterNanos, Runnable task) {
+        LiveTimer timer = new LiveTimer(clock.nanos() + leastNanos, task, wakeAfterNanos);
         pending.add(timer);
         return timer;
     }

@@ -1,9 +1,14 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
+import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
+import io.embeddedcluster.internal.kafka.replication.FetchParams;
+import io.embeddedcluster.internal.kafka.replication.IdleFollower;
 import io.embeddedcluster.internal.kafka.replication.ReplicaRead;
+import io.embeddedcluster.internal.kafka.replication.ReplicaReader;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
@@ -15,7 +20,7 @@ import java.util.function.BiConsumer;
  */
 sealed interface FetchContext {
 
-    /** Passes each partition with its parameters to the action, in the order in which to read them. */
+    /** Passes each partition with its parameters to the action, in the order in which to read them. Leaves out idle partitions. */
     void forEach(BiConsumer<FetchKey, PartitionFetch> action);
 
     /** {@return whether an earlier response in this session found the topic by its id} */
@@ -25,6 +30,22 @@ sealed interface FetchContext {
 
     /** {@return whether the last response had the same content for the partition, so that this response can leave it out} */
     default boolean isKnown(FetchKey key, ReplicaRead read) {
+        return false;
+    }
+
+    /** {@return whether the session leaves out partitions because the fetcher is their {@link IdleFollower}} */
+    default boolean hasIdle() {
+        return false;
+    }
+
+    /** Wakes all idle partitions if the last request met other metadata, or had other parameters. */
+    default void wakeIdleIfChanged(MetadataImage image, FetchParams params) {}
+
+    /** Takes the idle partitions out of the list, after the first read of a follower's request. */
+    default void removeIdleFrom(List<WantedPartition> wanted, ReplicaReader.PartitionReader reader) {}
+
+    /** Puts the idle partitions that have changed since then into the list. Returns whether there are any. */
+    default boolean moveWokenTo(List<WantedPartition> wanted) {
         return false;
     }
 
@@ -91,6 +112,26 @@ sealed interface FetchContext {
         @Override
         public boolean isKnown(FetchKey key, ReplicaRead read) {
             return session.isKnown(key, read);
+        }
+
+        @Override
+        public boolean hasIdle() {
+            return session.hasIdle();
+        }
+
+        @Override
+        public void wakeIdleIfChanged(MetadataImage image, FetchParams params) {
+            session.wakeIdleIfChanged(image, params);
+        }
+
+        @Override
+        public void removeIdleFrom(List<WantedPartition> wanted, ReplicaReader.PartitionReader reader) {
+            session.removeIdleFrom(wanted, reader);
+        }
+
+        @Override
+        public boolean moveWokenTo(List<WantedPartition> wanted) {
+            return session.epoch() == epochOfResponse && session.moveWokenTo(wanted);
         }
 
         @Override

@@ -98,17 +98,18 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
         int maxBytes = Math.min(body.maxBytes(), maxBytesOfAll);
         PendingFetch pending = new PendingFetch(
                 request, context, params, reader, image, Math.min(body.minBytes(), maxBytes), maxBytes);
+        context.wakeIdleIfChanged(image.get(), params);
         context.forEach((key, fetch) -> resolve(key, fetch, usesTopicIds, context, pending));
-        List<TopicPartition> partitions = pending.partitions();
-        if (!IsolationLevel.isKnown(body.isolationLevel()) && !partitions.isEmpty()) {
+        if (!IsolationLevel.isKnown(body.isolationLevel()) && pending.hasPartitions()) {
             request.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
             return;
         }
-        if (body.maxWaitMs() <= 0 || partitions.isEmpty()) {
+        if (body.maxWaitMs() <= 0 || !pending.hasPartitions()) {
             pending.expire();
             return;
         }
-        DelayedOperations.Wait wait = delayed.tryOrWait(pending, partitions, Duration.ofMillis(body.maxWaitMs()));
+        DelayedOperations.Wait wait =
+                delayed.tryOrWait(pending, pending::watchesAny, Duration.ofMillis(body.maxWaitMs()));
         request.onAbandoned(wait::cancel);
         request.onNextRequest(wait::expire);
     }
@@ -149,7 +150,7 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
         Optional<TopicImage> topic = usesTopicIds ? known.topic(key.topicId()) : known.topic(key.topic());
         if (topic.isEmpty() && usesTopicIds && !context.hasKnown(key)) {
             pending.refuse(key, ErrorCode.UNKNOWN_TOPIC_ID);
-        } else if (topic.flatMap(found -> found.partition(key.partition())).isEmpty()) {
+        } else if (topic.isEmpty() || topic.get().partition(key.partition()).isEmpty()) {
             pending.refuse(key, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         } else {
             pending.include(key, new TopicPartition(topic.get().name(), key.partition()), fetch);
@@ -157,7 +158,7 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
     }
 
     private static Map<FetchKey, PartitionFetch> requested(FetchRequest body) {
-        Map<FetchKey, PartitionFetch> requested = new LinkedHashMap<>();
+        Map<FetchKey, PartitionFetch> requested = new LinkedHashMap<>(2);
         for (FetchRequest.FetchTopic topic : body.topics()) {
             for (FetchRequest.FetchPartition partition : topic.partitions()) {
                 requested.put(

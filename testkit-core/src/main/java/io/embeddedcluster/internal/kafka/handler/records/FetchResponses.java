@@ -1,14 +1,12 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
-import java.nio.ByteBuffer;
 import java.util.Map;
 
 /** Makes responses to Fetch. */
 final class FetchResponses {
-
-    private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     private FetchResponses() {}
 
@@ -37,11 +35,11 @@ final class FetchResponses {
                 .partitionIndex(partition)
                 .errorCode(error.code())
                 .highWatermark(-1)
-                .records(NO_RECORDS.duplicate());
+                .records(Records.NONE);
     }
 
     static int sizeOfRecords(FetchResponse.PartitionData answer) {
-        ByteBuffer records = answer.records();
-        return records == null ? 0 : records.remaining();
+        Records records = answer.records();
+        return records == null ? 0 : records.sizeBytes();
     }
 }

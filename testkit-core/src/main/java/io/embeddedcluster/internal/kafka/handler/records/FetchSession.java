@@ -1,18 +1,30 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
+import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
+import io.embeddedcluster.internal.kafka.replication.FetchParams;
+import io.embeddedcluster.internal.kafka.replication.IdleFollower;
 import io.embeddedcluster.internal.kafka.replication.ReplicaRead;
+import io.embeddedcluster.internal.kafka.replication.ReplicaReader;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one fetcher between its requests: its partitions, and the last response for each of them.
+ *
+ * <p>A partition is <em>idle</em> while the fetcher is its {@link IdleFollower}. Requests read only the other partitions, which are
+ * <em>awake</em>.
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-227%3A+Introduce+Incremental+FetchRequests+to+Increase+Partition+Scalability
  *     KIP-227
@@ -24,6 +36,17 @@ final class FetchSession {
     private final boolean usesTopicIds;
     private final long createdMillis;
     private final LinkedHashMap<FetchKey, CachedPartition> partitions = new LinkedHashMap<>();
+
+    /** In the order in which to read them. */
+    private final TreeSet<CachedPartition> awake = new TreeSet<>();
+
+    /** The partitions that have woken since the present request arrived. */
+    private final List<WantedPartition> woken = new ArrayList<>();
+
+    private long nextPosition;
+    private @Nullable MetadataImage lastImage;
+    private @Nullable FetchParams lastParams;
+    private long lastReadMillis;
     private long lastUsedMillis;
     private int epoch;
 
@@ -88,23 +111,74 @@ final class FetchSession {
         requested.forEach((key, fetch) -> {
             CachedPartition known = partitions.get(key);
             if (known == null) {
-                partitions.put(key, new CachedPartition(fetch));
+                add(key, fetch);
             } else {
+                known.wake();
                 known.fetch = fetch;
             }
         });
-        forgotten.forEach(partitions::remove);
+        for (FetchKey key : forgotten) {
+            CachedPartition known = partitions.remove(key);
+            if (known != null) {
+                known.wake();
+                awake.remove(known);
+            }
+        }
     }
 
     /** Adds a partition with its answer in the response that opens the session. */
     void remember(FetchKey key, PartitionFetch fetch, FetchResponse.PartitionData answer) {
-        CachedPartition cached = new CachedPartition(fetch);
-        cached.sent(answer);
-        partitions.put(key, cached);
+        add(key, fetch).sent(answer);
     }
 
+    private CachedPartition add(FetchKey key, PartitionFetch fetch) {
+        CachedPartition cached = new CachedPartition(key, fetch);
+        partitions.put(key, cached);
+        cached.moveToEnd();
+        return cached;
+    }
+
+    /** Passes each partition that is awake to the action of a new request. */
     void forEach(BiConsumer<FetchKey, PartitionFetch> action) {
-        partitions.forEach((key, cached) -> action.accept(key, cached.fetch));
+        woken.clear();
+        for (CachedPartition cached : awake) {
+            action.accept(cached.key, cached.fetch);
+        }
+    }
+
+    boolean hasIdle() {
+        return awake.size() < partitions.size();
+    }
+
+    @SuppressWarnings(
+            "ReferenceEquality") // a comparison of the contents would take as long as a read of all partitions
+    void wakeIdleIfChanged(MetadataImage image, FetchParams params) {
+        if (image != lastImage || !params.equals(lastParams)) {
+            lastImage = image;
+            lastParams = params;
+            partitions.values().forEach(CachedPartition::wake);
+        }
+    }
+
+    void removeIdleFrom(List<WantedPartition> wanted, ReplicaReader.PartitionReader reader) {
+        lastReadMillis = reader.nowMillis();
+        wanted.removeIf(one -> isKnown(one.key, one.read)
+                && !one.fetch.lacksLogStart(one.read.logStartOffset())
+                && cached(one).becomesIdle(one, reader));
+    }
+
+    boolean moveWokenTo(List<WantedPartition> wanted) {
+        if (woken.isEmpty()) {
+            return false;
+        }
+        wanted.addAll(woken);
+        woken.clear();
+        wanted.sort(Comparator.comparing(this::cached));
+        return true;
+    }
+
+    private CachedPartition cached(WantedPartition wanted) {
+        return Objects.requireNonNull(partitions.get(wanted.key));
     }
 
     /** {@return whether the topic existed in the last response} */
@@ -130,21 +204,63 @@ final class FetchSession {
             if (FetchResponses.sizeOfRecords(answer) > 0) {
                 // KIP-227: a partition that has returned data moves to the end. So the limit of a response does not
                 // always cut off the same partitions.
-                partitions.remove(key);
-                partitions.put(key, cached);
+                cached.moveToEnd();
             }
         });
     }
 
-    private static final class CachedPartition {
+    private final class CachedPartition implements Comparable<CachedPartition>, IdleFollower.Session {
 
+        private final FetchKey key;
+        private long position = -1;
         private PartitionFetch fetch;
         private long highWatermark = -1;
         private long logStartOffset = -1;
         private boolean isTopicKnown;
 
-        CachedPartition(PartitionFetch fetch) {
+        /** The last read, while the partition is idle. */
+        private @Nullable Idle idle;
+
+        CachedPartition(FetchKey key, PartitionFetch fetch) {
+            this.key = key;
             this.fetch = fetch;
+        }
+
+        @Override
+        public int compareTo(CachedPartition other) {
+            return Long.compare(position, other.position);
+        }
+
+        void moveToEnd() {
+            awake.remove(this);
+            position = nextPosition++;
+            awake.add(this);
+        }
+
+        boolean becomesIdle(WantedPartition read, ReplicaReader.PartitionReader reader) {
+            reader.leaveOut(read.topicPartition, fetch, this).ifPresent(follower -> {
+                idle = new Idle(read, follower);
+                awake.remove(this);
+            });
+            return idle != null;
+        }
+
+        void wake() {
+            if (idle != null) {
+                idle.follower().wake();
+            }
+        }
+
+        @Override
+        public long lastFetchMillis() {
+            return lastReadMillis;
+        }
+
+        @Override
+        public void readAgain() {
+            woken.add(Objects.requireNonNull(idle).read());
+            idle = null;
+            awake.add(this);
         }
 
         boolean isUpToDate(long itsHighWatermark, long itsLogStartOffset) {
@@ -160,4 +276,6 @@ final class FetchSession {
             isTopicKnown = answer.errorCode() != ErrorCode.UNKNOWN_TOPIC_ID.code();
         }
     }
+
+    private record Idle(WantedPartition read, IdleFollower follower) {}
 }

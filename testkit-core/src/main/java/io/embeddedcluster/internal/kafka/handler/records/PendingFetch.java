@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.kafka.replication.FetchParams;
 import io.embeddedcluster.internal.kafka.replication.ReplicaRead;
 import io.embeddedcluster.internal.kafka.replication.ReplicaReader;
 import io.embeddedcluster.internal.kafka.server.Request;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -40,7 +42,7 @@ final class PendingFetch implements DelayedOperation {
     private final Supplier<MetadataImage> image;
     private final int minBytes;
     private final int maxBytes;
-    private final List<Wanted> wanted = new ArrayList<>();
+    private final List<WantedPartition> wanted = new ArrayList<>(0);
     private final LinkedHashMap<FetchKey, ErrorCode> refused = new LinkedHashMap<>();
     private boolean isFirstTry = true;
     private boolean lacksHighWatermark;
@@ -64,7 +66,7 @@ final class PendingFetch implements DelayedOperation {
 
     /** Adds a partition to read. */
     void include(FetchKey key, TopicPartition topicPartition, PartitionFetch fetch) {
-        wanted.add(new Wanted(key, topicPartition, fetch));
+        wanted.add(new WantedPartition(key, topicPartition, fetch));
     }
 
     /** Adds a partition that is answered with an error. */
@@ -72,23 +74,32 @@ final class PendingFetch implements DelayedOperation {
         refused.put(key, error);
     }
 
-    /** {@return the partitions to read} */
-    List<TopicPartition> partitions() {
-        return wanted.stream().map(one -> one.topicPartition).toList();
+    /** {@return whether there is a partition to read, now or when it changes} */
+    boolean hasPartitions() {
+        return !wanted.isEmpty() || context.hasIdle();
+    }
+
+    /** {@return whether this request reads one of these partitions} */
+    boolean watchesAny(Set<TopicPartition> changed) {
+        context.moveWokenTo(wanted);
+        for (WantedPartition one : wanted) {
+            if (changed.contains(one.topicPartition)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
     public boolean tryComplete() {
-        read(wanted);
+        read(one -> true);
         return respondIfEnough();
     }
 
     /** Partitions without changes are not read again, so that a wait on many idle partitions costs little. */
     @Override
     public boolean tryAgain(Set<TopicPartition> changed) {
-        read(wanted.stream()
-                .filter(one -> one.hasRecords() || changed.contains(one.topicPartition))
-                .toList());
+        read(one -> one.hasRecords() || changed.contains(one.topicPartition));
         return respondIfEnough();
     }
 
@@ -107,7 +118,8 @@ final class PendingFetch implements DelayedOperation {
 
     @Override
     public void expire() {
-        read(wanted);
+        context.moveWokenTo(wanted);
+        read(one -> true);
         respond();
     }
 
@@ -117,11 +129,15 @@ final class PendingFetch implements DelayedOperation {
     }
 
     /** KIP-74: the first partition with data returns at least one batch. All other data respects the limits. */
-    private void read(List<Wanted> some) {
+    private void read(Predicate<WantedPartition> isDue) {
         ReplicaReader.PartitionReader partitions = reader.forFetch(params, isFirstTry);
         int remaining = maxBytes;
         boolean atLeastOneBatch = true;
-        for (Wanted one : some) {
+        for (int i = 0; i < wanted.size(); i++) {
+            WantedPartition one = wanted.get(i);
+            if (!isDue.test(one)) {
+                continue;
+            }
             one.read = partitions.read(
                     one.topicPartition,
                     one.key.topicId(),
@@ -131,6 +147,14 @@ final class PendingFetch implements DelayedOperation {
             int size = one.read.records().sizeBytes();
             atLeastOneBatch &= size == 0;
             remaining = Math.max(0, remaining - size);
+            // The progress of a follower can complete a produce request. The producer's next request may then wake a
+            // partition.
+            if (context.moveWokenTo(wanted)) {
+                i = wanted.indexOf(one);
+            }
+        }
+        if (isFirstTry && params.isFromFollower()) {
+            context.removeIdleFrom(wanted, partitions);
         }
         isFirstTry = false;
     }
@@ -138,7 +162,7 @@ final class PendingFetch implements DelayedOperation {
     private boolean isEnough() {
         long bytes = 0;
         lacksHighWatermark = false;
-        for (Wanted one : wanted) {
+        for (WantedPartition one : wanted) {
             ReplicaRead read = one.read;
             if (read.error() != ErrorCode.NONE
                     || read.isDiverging()
@@ -154,16 +178,16 @@ final class PendingFetch implements DelayedOperation {
     }
 
     private void respond() {
-        LinkedHashMap<FetchKey, FetchResponse.PartitionData> answers = new LinkedHashMap<>();
+        LinkedHashMap<FetchKey, FetchResponse.PartitionData> answers = new LinkedHashMap<>(2 * wanted.size());
         List<Integer> leaders = new ArrayList<>();
-        for (Wanted one : wanted) {
+        for (WantedPartition one : wanted) {
             if (!context.isKnown(one.key, one.read)) {
                 answers.put(one.key, answer(one, leaders));
             }
         }
         refused.forEach((key, error) -> answers.put(key, FetchResponses.refusal(key.partition(), error)));
         FetchResponse response = context.respond(answers);
-        if (request.version() >= 16) {
+        if (!leaders.isEmpty()) {
             new TreeSet<>(leaders)
                     .forEach(nodeId -> image.get()
                             .broker(nodeId)
@@ -183,7 +207,7 @@ final class PendingFetch implements DelayedOperation {
                 && !read.isDiverging();
     }
 
-    private FetchResponse.PartitionData answer(Wanted one, List<Integer> leaders) {
+    private FetchResponse.PartitionData answer(WantedPartition one, List<Integer> leaders) {
         ReplicaRead read = one.read;
         FetchResponse.PartitionData answer = new FetchResponse.PartitionData()
                 .partitionIndex(one.key.partition())
@@ -200,7 +224,10 @@ final class PendingFetch implements DelayedOperation {
                                                 .firstOffset(transaction.firstOffset()))
                                         .toList()
                                 : null)
-                .records(read.records().bytes());
+                .records(
+                        read.records().sizeBytes() == 0
+                                ? Records.NONE
+                                : Records.of(read.records().parts()));
         EpochEnd diverging = read.divergingEnd();
         if (read.isDiverging() && request.version() >= 12) {
             answer.divergingEpoch().epoch(diverging.leaderEpoch()).endOffset(diverging.endOffset());
@@ -215,24 +242,5 @@ final class PendingFetch implements DelayedOperation {
             });
         }
         return answer;
-    }
-
-    /** A partition to read, with the result of the last read. */
-    private static final class Wanted {
-
-        private final FetchKey key;
-        private final TopicPartition topicPartition;
-        private final PartitionFetch fetch;
-        private ReplicaRead read = ReplicaRead.NOT_YET;
-
-        Wanted(FetchKey key, TopicPartition topicPartition, PartitionFetch fetch) {
-            this.key = key;
-            this.topicPartition = topicPartition;
-            this.fetch = fetch;
-        }
-
-        boolean hasRecords() {
-            return read.records().sizeBytes() > 0;
-        }
     }
 }

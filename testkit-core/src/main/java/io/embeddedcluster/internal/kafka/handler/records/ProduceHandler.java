@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.kafka.replication.ReplicaAppender;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest.PartitionProduceData;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest.TopicProduceData;
@@ -97,15 +98,23 @@ public final class ProduceHandler extends RequestHandler<ProduceRequest, Produce
 
     private static Optional<ErrorCode> refusalOfAll(ProduceRequest request) {
         try {
-            boolean isTransactional = request.topicData().stream()
-                    .flatMap(topic -> topic.partitionData().stream())
-                    .anyMatch(partition -> ProducedRecords.beginTransactionally(partition.records()));
-            return isTransactional && request.transactionalId() == null
+            return hasTransactionalBatch(request) && request.transactionalId() == null
                     ? Optional.of(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
                     : Optional.empty();
         } catch (RecordFormatException e) {
             return Optional.of(e.error());
         }
+    }
+
+    private static boolean hasTransactionalBatch(ProduceRequest request) {
+        for (TopicProduceData topic : request.topicData()) {
+            for (PartitionProduceData partition : topic.partitionData()) {
+                if (ProducedRecords.beginTransactionally(Records.bytesOf(partition.records()))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /**
@@ -121,7 +130,7 @@ public final class ProduceHandler extends RequestHandler<ProduceRequest, Produce
                 PartitionProduceResponse answer = pending.answer(topic, partition);
                 find(topic, partition.index(), request.version() >= 13)
                         .ifPresentOrElse(
-                                found -> ProducedRecords.parse(partition.records(), request.version())
+                                found -> ProducedRecords.parse(Records.bytesOf(partition.records()), request.version())
                                         .match(
                                                 batch -> parts.put(found, new Part(batch, answer)),
                                                 malformed -> refusals.add(

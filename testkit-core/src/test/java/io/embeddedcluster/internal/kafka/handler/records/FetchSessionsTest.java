@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
 import io.embeddedcluster.internal.kafka.replication.ReplicaRead;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -240,7 +241,8 @@ class FetchSessionsTest {
     private static ReplicaRead read(FetchResponse.PartitionData answer) {
         return new ReplicaRead(
                 ErrorCode.of(answer.errorCode()),
-                new LogRead(ErrorCode.NONE, FetchResponses.sizeOfRecords(answer), 0, false, answer::records),
+                new LogRead(ErrorCode.NONE, FetchResponses.sizeOfRecords(answer), 0, false, () ->
+                        new ByteBuffer[] {answer.records().bytes()}),
                 answer.highWatermark(),
                 answer.highWatermark(),
                 List.of(),
@@ -285,6 +287,6 @@ class FetchSessionsTest {
                         .partitionIndex(key.partition())
                         .highWatermark(highWatermark)
                         .logStartOffset(0)
-                        .records(ByteBuffer.allocate(bytes)));
+                        .records(Records.of(ByteBuffer.allocate(bytes))));
     }
 }

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.kafka.fixture.RawRequest;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest.PartitionProduceData;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest.TopicProduceData;
@@ -137,7 +138,7 @@ class ProduceRefusalsTest {
     }
 
     private static PartitionProduceData partition(int index, ByteBuffer records) {
-        return new PartitionProduceData().index(index).records(records);
+        return new PartitionProduceData().index(index).records(records == null ? null : Records.of(records));
     }
 
     private static ProduceResponse produce(String topic, PartitionProduceData... partitions) throws IOException {
