@@ -4,30 +4,41 @@ import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.row.Figure;
 import io.embeddedcluster.benchmark.row.Row;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 
 /**
  * Measures each row with each peer. The peers take turns, so that a busy machine slows all of them down equally. The README of this module
  * gets the medians if all rows and peers are measured. Otherwise they are printed.
  *
  * <p>System properties, all optional: {@code benchmark.rows} and {@code benchmark.peers} contain names, separated by commas.
- * {@code benchmark.rounds} is at least 1, and 5 by default. {@code benchmark.classes} is a class path that comes before the testkit's jar.
+ * {@code benchmark.rounds} is at least 1, and 9 by default. {@code benchmark.classes} is a class path that comes before the testkit's jar.
  */
 public final class Benchmark {
 
-    private static final String DEFAULT_ROUNDS = "5";
+    private static final String DEFAULT_ROUNDS = "9";
 
-    /** If a measurement takes longer than this, it is not repeated. It already repeats its work within one JVM. */
-    private static final Duration ENOUGH = Duration.ofMinutes(1);
+    /** If a peer has spent this time on a row, it gets no further round. A slow row already repeats its work within one JVM. */
+    private static final Duration ENOUGH = Duration.ofSeconds(15);
 
-    private Benchmark() {}
+    /** The time between the starts of two JVMs that then mostly wait. */
+    private static final Duration STAGGER = Duration.ofSeconds(8);
+
+    private final FreshJvm jvm;
+    private final Results results = new Results();
+    private final Map<Cell, Duration> spent = new ConcurrentHashMap<>();
+
+    private Benchmark(FreshJvm jvm) {
+        this.jvm = jvm;
+    }
 
     /** Runs the benchmark. The argument is the directory of this module. */
     public static void main(String[] arguments) throws Exception {
@@ -43,31 +54,50 @@ public final class Benchmark {
         List<Row> rows = selected("benchmark.rows", Row.values());
         List<Peer> peers = selected("benchmark.peers", Peer.values());
         int rounds = rounds();
-        FreshJvm jvm = new FreshJvm(module.resolve("peers/target"), classes());
-        Results results = new Results();
-        Map<String, Duration> spent = new HashMap<>();
+        Benchmark benchmark = new Benchmark(new FreshJvm(module.resolve("peers/target"), classes()));
         for (int round = 0; round < rounds; round++) {
             for (Row row : rows) {
-                for (Peer peer : peers) {
-                    String cell = row + " " + peer;
-                    if (row.isFor(peer)
-                            && spent.getOrDefault(cell, Duration.ZERO).compareTo(ENOUGH) < 0) {
-                        long begin = System.nanoTime();
-                        measure(jvm, row, peer, results);
-                        spent.merge(cell, Duration.ofNanos(System.nanoTime() - begin), Duration::plus);
-                    }
-                }
+                List<Peer> due = peers.stream()
+                        .filter(peer -> benchmark.isDue(row, peer))
+                        .toList();
+                benchmark.measure(row, due);
                 Collections.rotate(peers, 1); // no peer is always the first
             }
         }
         if (isAll()) {
-            new Readme(module).write(results);
+            new Readme(module).write(benchmark.results);
         } else {
-            System.out.println(MarkdownTable.of(results));
+            System.out.println(MarkdownTable.of(benchmark.results));
         }
     }
 
-    private static void measure(FreshJvm jvm, Row row, Peer peer, Results results) throws Exception {
+    private boolean isDue(Row row, Peer peer) {
+        Duration before = spent.get(new Cell(row, peer));
+        return row.isFor(peer) && (before == null || (!row.isSteady() && before.compareTo(ENOUGH) < 0));
+    }
+
+    private void measure(Row row, List<Peer> peers) throws Exception {
+        List<FutureTask<?>> running = new ArrayList<>();
+        for (Peer peer : peers) {
+            FutureTask<?> task = new FutureTask<>(() -> {
+                measure(row, peer);
+                return null;
+            });
+            running.add(task);
+            if (row.mostlyWaits()) {
+                new Thread(task).start();
+                Thread.sleep(STAGGER.toMillis());
+            } else {
+                task.run();
+            }
+        }
+        for (FutureTask<?> task : running) {
+            task.get();
+        }
+    }
+
+    private void measure(Row row, Peer peer) throws IOException, InterruptedException {
+        long begin = System.nanoTime();
         try {
             for (Figure figure : jvm.measure(row, peer)) {
                 results.add(row, peer, figure);
@@ -77,6 +107,7 @@ public final class Benchmark {
         } catch (IllegalStateException problem) {
             System.err.println(row + ", " + peer + ": " + problem.getMessage());
         }
+        spent.merge(new Cell(row, peer), Duration.ofNanos(System.nanoTime() - begin), Duration::plus);
     }
 
     /** {@return whether all rows and peers were measured, so that the results can be published} */
@@ -114,4 +145,6 @@ public final class Benchmark {
         String newer = System.getProperty("benchmark.classes", "");
         return newer.isEmpty() ? program : newer + File.pathSeparator + program;
     }
+
+    private record Cell(Row row, Peer peer) {}
 }

@@ -86,7 +86,8 @@ final class FreshJvm {
             problem.printStackTrace();
             status = 1;
         }
-        Runtime.getRuntime().halt(status); // also ends servers and clients
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        Runtime.getRuntime().halt(status); // also ends the servers and clients in this JVM
     }
 
     private static void delete(Path directory) throws IOException {

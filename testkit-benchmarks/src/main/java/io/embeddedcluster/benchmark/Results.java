@@ -18,7 +18,7 @@ final class Results {
 
     private final Map<String, Line> lines = new LinkedHashMap<>();
 
-    void add(Row row, Peer peer, Figure figure) {
+    synchronized void add(Row row, Peer peer, Figure figure) {
         lines.computeIfAbsent(figure.title(), title -> new Line(row, title, figure.unit(), new EnumMap<>(Peer.class)))
                 .values()
                 .computeIfAbsent(peer, first -> new ArrayList<>())
@@ -54,7 +54,9 @@ final class Results {
                     .mapToDouble(Double::doubleValue)
                     .sorted()
                     .toArray();
-            return sorted.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(sorted[sorted.length / 2]);
+            return sorted.length == 0
+                    ? OptionalDouble.empty()
+                    : OptionalDouble.of((sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2);
         }
 
         /** {@return how many times better the testkit of the same size is than the peer; empty if one of them has no value} */

@@ -2,26 +2,25 @@ package io.embeddedcluster.benchmark.peer;
 
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 
 /** The peers, in the order of the columns. In each group of peers with the same size, the testkit comes first. */
 public enum Peer {
-    TESTKIT("testkit, 3 + 3", "testkit", Size.THREE_BROKERS, () -> Testkit.start("embedded", 3, 3)),
-    KAFKA("Kafka 4.4, 3 + 3", "kafka", Size.THREE_BROKERS, () -> KafkaTestKit.start(3, 3)),
+    TESTKIT("testkit, 3 + 3", "testkit", Size.THREE_BROKERS),
+    KAFKA("Kafka 4.4, 3 + 3", "kafka", Size.THREE_BROKERS),
     /** The engine {@code kafka} of the testkit. Only its start is measured, because the rest is Kafka itself. */
-    PROCESSES("Kafka 4.4 in processes, 3 + 3", "processes", Size.THREE_BROKERS, () -> Testkit.start("kafka", 3, 3)),
-    TESTKIT_ONE("testkit, 1 + 1", "testkit", Size.ONE_BROKER, () -> Testkit.start("embedded", 1, 1)),
-    KAFKA_ONE("Kafka 4.4, 1", "kafka", Size.ONE_BROKER, () -> KafkaTestKit.start(1, 1)),
-    SPRING("spring-kafka-test, 1", "spring", Size.ONE_BROKER, () -> new SpringBroker()),
-    QUORUM("testkit, ensemble of 3", "testkit-quorum", Size.ENSEMBLE, () -> Testkit.start("embedded", 0, 3)),
-    CURATOR("TestingCluster(3)", "curator", Size.ENSEMBLE, () -> new CuratorCluster()),
-    QUORUM_ONE("testkit, ensemble of 1", "testkit-quorum", Size.ONE_SERVER, () -> Testkit.start("embedded", 0, 1)),
-    CURATOR_ONE("TestingServer", "curator", Size.ONE_SERVER, () -> new CuratorServer()),
-    REDIS("testkit, 3 masters + 3 replicas", "testkit-redis", Size.REDIS_CLUSTER, () -> TestkitRedis.start(true)),
-    REDIS_PROCESSES("Redis 7.0 in 6 processes", "jedis", Size.REDIS_CLUSTER, () -> RedisProcesses.start(true)),
-    REDIS_ONE("testkit, 1 server", "testkit-redis", Size.REDIS_SERVER, () -> TestkitRedis.start(false)),
-    REDIS_PROCESS("Redis 7.0 in a process", "jedis", Size.REDIS_SERVER, () -> RedisProcesses.start(false)),
-    JEDIS_MOCK("jedis-mock", "jedis-mock", Size.REDIS_SERVER, () -> new JedisMock());
+    PROCESSES("Kafka 4.4 in processes, 3 + 3", "processes", Size.THREE_BROKERS),
+    TESTKIT_ONE("testkit, 1 + 1", "testkit", Size.ONE_BROKER),
+    KAFKA_ONE("Kafka 4.4, 1", "kafka", Size.ONE_BROKER),
+    SPRING("spring-kafka-test, 1", "spring", Size.ONE_BROKER),
+    QUORUM("testkit, ensemble of 3", "testkit-quorum", Size.ENSEMBLE),
+    CURATOR("TestingCluster(3)", "curator", Size.ENSEMBLE),
+    QUORUM_ONE("testkit, ensemble of 1", "testkit-quorum", Size.ONE_SERVER),
+    CURATOR_ONE("TestingServer", "curator", Size.ONE_SERVER),
+    REDIS("testkit, 3 masters + 3 replicas", "testkit-redis", Size.REDIS_CLUSTER),
+    REDIS_PROCESSES("Redis 7.0 in 6 processes", "jedis", Size.REDIS_CLUSTER),
+    REDIS_ONE("testkit, 1 server", "testkit-redis", Size.REDIS_SERVER),
+    REDIS_PROCESS("Redis 7.0 in a process", "jedis", Size.REDIS_SERVER),
+    JEDIS_MOCK("jedis-mock", "jedis-mock", Size.REDIS_SERVER);
 
     /** The protocol of the clients. */
     public enum Protocol {
@@ -70,15 +69,10 @@ public enum Peer {
     private final String classPath;
     private final Size size;
 
-    @SuppressWarnings("ImmutableEnumChecker") // the lambdas have no state
-    private final Callable<Servers> starter;
-
-    /** The starter is a separate lambda, so that its class is only loaded in the JVM that runs it. */
-    Peer(String title, String classPath, Size size, Callable<Servers> starter) {
+    Peer(String title, String classPath, Size size) {
         this.title = title;
         this.classPath = classPath;
         this.size = size;
-        this.starter = starter;
     }
 
     /** {@return the title of the column} */
@@ -111,7 +105,23 @@ public enum Peer {
 
     /** Starts new servers in this JVM, and returns when they serve clients. */
     public Servers start() throws Exception {
-        return starter.call();
+        return switch (this) {
+            case TESTKIT -> Testkit.start("embedded", 3, 3);
+            case KAFKA -> KafkaTestKit.start(3, 3);
+            case PROCESSES -> Testkit.start("kafka", 3, 3);
+            case TESTKIT_ONE -> Testkit.start("embedded", 1, 1);
+            case KAFKA_ONE -> KafkaTestKit.start(1, 1);
+            case SPRING -> new SpringBroker();
+            case QUORUM -> Testkit.start("embedded", 0, 3);
+            case CURATOR -> new CuratorCluster();
+            case QUORUM_ONE -> Testkit.start("embedded", 0, 1);
+            case CURATOR_ONE -> new CuratorServer();
+            case REDIS -> TestkitRedis.start(true);
+            case REDIS_PROCESSES -> RedisProcesses.start(true);
+            case REDIS_ONE -> TestkitRedis.start(false);
+            case REDIS_PROCESS -> RedisProcesses.start(false);
+            case JEDIS_MOCK -> new JedisMock();
+        };
     }
 
     /** {@return the name that the command line uses} */

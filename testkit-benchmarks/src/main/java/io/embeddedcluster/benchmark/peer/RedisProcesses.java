@@ -24,7 +24,6 @@ final class RedisProcesses implements Servers {
 
     private RedisProcesses() throws IOException {
         this.directory = Files.createTempDirectory("redis");
-        Runtime.getRuntime().addShutdownHook(new Thread(this::close)); // a measurement does not close its servers
     }
 
     /** Starts three masters with a replica each, or a single server. */

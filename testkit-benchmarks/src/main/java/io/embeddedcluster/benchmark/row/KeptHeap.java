@@ -29,15 +29,21 @@ final class KeptHeap implements Measurement {
                     "heap kept per record of 100 B, sent one by one",
                     Unit.BYTES,
                     Math.max(0, Heap.usedBytes() - before) / (double) RECORDS);
-            before = Heap.usedBytes();
+        }
+        long before = Heap.usedBytes();
+        sendLargeRecords(servers);
+        figures.add(
+                "heap kept for 100 MiB of records",
+                Unit.MEBIBYTES,
+                Math.max(0, Heap.usedBytes() - before) / BYTES_PER_MEBIBYTE);
+    }
+
+    /** The producer is gone afterwards, so that its 32 MiB of buffers do not count. */
+    private static void sendLargeRecords(Servers servers) {
+        try (KafkaProducer<byte[], byte[]> producer = KafkaClients.producer(servers, Map.of())) {
             for (int i = 0; i < LARGE_RECORDS; i++) {
                 producer.send(new ProducerRecord<>(KafkaClients.TOPIC, new byte[LARGE_RECORD_BYTES]));
             }
-            producer.flush();
-            figures.add(
-                    "heap kept for 100 MiB of records",
-                    Unit.MEBIBYTES,
-                    Math.max(0, Heap.usedBytes() - before) / BYTES_PER_MEBIBYTE);
         }
     }
 }

@@ -4,68 +4,127 @@ import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.peer.Peer.Size;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** The rows of the table, in their order. */
-@SuppressWarnings("ImmutableEnumChecker") // the lambdas have no state
 public enum Row {
-    FIRST_RECORD(Size::hasBrokers, () -> new FirstRecord("JVM start to first consumed record")),
-    FIRST_RECORD_C1(Size::hasBrokers, () -> new FirstRecord("the same with " + Row.QUICK_COMPILER), Row.QUICK_COMPILER),
-    FIRST_ZNODE(Size::hasZnodes, () -> new FirstZnode()),
-    FIRST_SET(Size::hasKeys, () -> new FirstSet()),
-    START(size -> true, () -> new StartAndClose()),
-    FAILOVER(size -> size == Size.THREE_BROKERS, () -> new Failover()),
-    ENSEMBLE_FAILOVER(size -> size == Size.ENSEMBLE, () -> new EnsembleFailover()),
-    TOPIC_1(Size::hasBrokers, () -> new TopicCreation(1)),
-    TOPIC_100(Size::hasBrokers, () -> new TopicCreation(100)),
-    TOPIC_1000(Size::hasBrokers, () -> new TopicCreation(1_000)),
-    KEPT_HEAP(Size::hasBrokers, () -> new KeptHeap()),
-    ALLOCATION(Size::hasBrokers, () -> new Allocation()),
-    IDLE(size -> true, () -> new Idle()),
-    FOOTPRINT(size -> true, () -> new Footprint()),
-    CLASS_PATH(size -> true, () -> new ClassPath()),
-    LOG_LINES(size -> true, () -> new LogLines()),
-    CLUSTERS(size -> size == Size.THREE_BROKERS, () -> new ManyClusters()),
-    RATES_100(Size::hasBrokers, () -> new Rates(100, 500_000)),
-    RATES_1024(Size::hasBrokers, () -> new Rates(1_024, 100_000)),
-    ROUND_TRIP(Size::hasBrokers, () -> new RoundTrip(0)),
-    ROUND_TRIP_AMONG_1000(size -> size == Size.THREE_BROKERS, () -> new RoundTrip(1_000)),
-    GROUP_JOIN(Size::hasBrokers, () -> new GroupJoin()),
-    TRANSACTIONS(Size::hasBrokers, () -> new Transactions()),
-    ZNODE_ROUND_TRIP(Size::hasZnodes, () -> new ZnodeRoundTrip()),
-    SET_ROUND_TRIP(Size::hasKeys, () -> new SetRoundTrip()),
-    REDIS_FAILOVER(size -> size == Size.REDIS_CLUSTER, () -> new RedisFailover()),
-    FAILOVER_OF_1000(size -> size == Size.THREE_BROKERS, () -> new PartitionFailover()),
-    PARTITIONS_10000(size -> size == Size.THREE_BROKERS, () -> new ManyPartitions());
+    FIRST_RECORD,
+    FIRST_RECORD_C1,
+    FIRST_ZNODE,
+    FIRST_SET,
+    PROGRAM,
+    START,
+    FAILOVER,
+    ENSEMBLE_FAILOVER,
+    TOPIC_1,
+    TOPIC_100,
+    TOPIC_1000,
+    KEPT_HEAP,
+    ALLOCATION,
+    IDLE,
+    FOOTPRINT,
+    CLASS_PATH,
+    LOG_LINES,
+    CLUSTERS,
+    RATES_100,
+    RATES_1024,
+    ROUND_TRIP,
+    ROUND_TRIP_AMONG_1000,
+    GROUP_JOIN,
+    TRANSACTIONS,
+    ZNODE_ROUND_TRIP,
+    SET_ROUND_TRIP,
+    REDIS_FAILOVER,
+    FAILOVER_OF_1000,
+    PARTITIONS_10000;
 
     /** This option makes most builds faster: their tests end before the slower compiler would pay off. */
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
-    private final Predicate<Size> servers;
-    private final Supplier<Measurement> measurement;
-    private final List<String> jvmOptions;
-
-    /** The supplier is a separate lambda, so that its class is only loaded in the JVM that runs it. */
-    Row(Predicate<Size> servers, Supplier<Measurement> measurement, String... jvmOptions) {
-        this.servers = servers;
-        this.measurement = measurement;
-        this.jvmOptions = List.of(jvmOptions);
-    }
-
     /** {@return the options of the JVM that measures this row} */
     public List<String> jvmOptions() {
-        return jvmOptions;
+        return this == FIRST_RECORD_C1 ? List.of(QUICK_COMPILER) : List.of();
     }
 
     /** {@return whether this row can be measured with these servers} */
     public boolean isFor(Peer peer) {
-        return servers.test(peer.size()) && (peer != Peer.PROCESSES || this == START);
+        if (peer == Peer.PROCESSES) {
+            return this == START;
+        }
+        Size size = peer.size();
+        return switch (this) {
+            case START -> true;
+            // These rows would not see servers outside of the JVM.
+            case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> peer != Peer.REDIS_PROCESSES && peer != Peer.REDIS_PROCESS;
+            case PROGRAM -> peer == Peer.TESTKIT;
+            case FIRST_RECORD,
+                    FIRST_RECORD_C1,
+                    TOPIC_1,
+                    TOPIC_100,
+                    TOPIC_1000,
+                    KEPT_HEAP,
+                    ALLOCATION,
+                    RATES_100,
+                    RATES_1024,
+                    ROUND_TRIP,
+                    GROUP_JOIN,
+                    TRANSACTIONS -> size.hasBrokers();
+            case FAILOVER, CLUSTERS, ROUND_TRIP_AMONG_1000, FAILOVER_OF_1000, PARTITIONS_10000 ->
+                size == Size.THREE_BROKERS;
+            case FIRST_ZNODE, ZNODE_ROUND_TRIP -> size.hasZnodes();
+            case ENSEMBLE_FAILOVER -> size == Size.ENSEMBLE;
+            case FIRST_SET, SET_ROUND_TRIP -> size.hasKeys();
+            case REDIS_FAILOVER -> size == Size.REDIS_CLUSTER;
+        };
+    }
+
+    /** {@return whether another round would give nearly the same figures} */
+    public boolean isSteady() {
+        return this == CLASS_PATH || this == LOG_LINES || this == KEPT_HEAP || this == ALLOCATION || this == CLUSTERS;
+    }
+
+    /** {@return whether the JVM of this row hardly uses a processor, so that other such JVMs may run at the same time} */
+    public boolean mostlyWaits() {
+        return this == IDLE;
     }
 
     /** Measures the row once, in this JVM, which should be new. */
     public void measure(Peer peer, Figures figures) throws Exception {
-        measurement.get().measure(peer, figures);
+        measurement().measure(peer, figures);
+    }
+
+    /** No table of lambdas, because the JVM would link all of them before it measures its own start. */
+    private Measurement measurement() {
+        return switch (this) {
+            case FIRST_RECORD -> new FirstRecord("JVM start to first consumed record");
+            case FIRST_RECORD_C1 -> new FirstRecord("the same with " + QUICK_COMPILER);
+            case FIRST_ZNODE -> new FirstZnode();
+            case FIRST_SET -> new FirstSet();
+            case PROGRAM -> new ProgramStart();
+            case START -> new StartAndClose();
+            case FAILOVER -> new Failover();
+            case ENSEMBLE_FAILOVER -> new EnsembleFailover();
+            case TOPIC_1 -> new TopicCreation(1);
+            case TOPIC_100 -> new TopicCreation(100);
+            case TOPIC_1000 -> new TopicCreation(1_000);
+            case KEPT_HEAP -> new KeptHeap();
+            case ALLOCATION -> new Allocation();
+            case IDLE -> new Idle();
+            case FOOTPRINT -> new Footprint();
+            case CLASS_PATH -> new ClassPath();
+            case LOG_LINES -> new LogLines();
+            case CLUSTERS -> new ManyClusters();
+            case RATES_100 -> new Rates(100, 500_000);
+            case RATES_1024 -> new Rates(1_024, 100_000);
+            case ROUND_TRIP -> new RoundTrip(0);
+            case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
+            case GROUP_JOIN -> new GroupJoin();
+            case TRANSACTIONS -> new Transactions();
+            case ZNODE_ROUND_TRIP -> new ZnodeRoundTrip();
+            case SET_ROUND_TRIP -> new SetRoundTrip();
+            case REDIS_FAILOVER -> new RedisFailover();
+            case FAILOVER_OF_1000 -> new PartitionFailover();
+            case PARTITIONS_10000 -> new ManyPartitions();
+        };
     }
 
     /** {@return the name that the command line uses} */

@@ -15,8 +15,8 @@ final class TopicCreation implements Measurement {
 
     private static final int TOPICS = 10;
 
-    /** Brokers delete the logs of a topic after they have answered the request. */
-    private static final long TIDYING_SECONDS = 1;
+    /** Brokers delete the logs of a topic after they have answered the request. They get this time before the tenth topic. */
+    private static final long TIDYING_SECONDS = 3;
 
     private final int partitions;
 
@@ -32,13 +32,15 @@ final class TopicCreation implements Measurement {
             long[] nanos = new long[TOPICS];
             for (int i = 0; i < TOPICS; i++) {
                 String topic = KafkaClients.TOPIC + "-" + i;
+                if (i == TOPICS - 1) {
+                    TimeUnit.SECONDS.sleep(TIDYING_SECONDS);
+                }
                 long begin = System.nanoTime();
                 admin.createTopics(List.of(new NewTopic(topic, partitions, (short) peer.replicationFactor())))
                         .all()
                         .get();
                 nanos[i] = System.nanoTime() - begin;
                 admin.deleteTopics(List.of(topic)).all().get();
-                TimeUnit.SECONDS.sleep(TIDYING_SECONDS);
             }
             figures.addMedianMillis("topic with partitions: " + partitions, nanos[0]);
             figures.addMedianMillis("topic with partitions: " + partitions + ", the tenth", nanos[TOPICS - 1]);

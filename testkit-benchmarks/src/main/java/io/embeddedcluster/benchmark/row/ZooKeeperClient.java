@@ -1,5 +1,6 @@
 package io.embeddedcluster.benchmark.row;
 
+import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
@@ -24,6 +25,23 @@ record ZooKeeperClient(ZooKeeper client) implements AutoCloseable {
         if (!connected.await(60, TimeUnit.SECONDS)) {
             throw new IllegalStateException("the client did not connect to " + addresses);
         }
+        return new ZooKeeperClient(client);
+    }
+
+    /** Begins to connect and to create a znode, and returns at once. Runs the task if the first attempt succeeds. */
+    static ZooKeeperClient connectAndCreate(String addresses, Runnable onCreated) throws IOException {
+        ZooKeeper client = new ZooKeeper(addresses, SESSION_MILLIS, event -> {});
+        client.create(
+                "/n-",
+                new byte[100],
+                ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                CreateMode.PERSISTENT_SEQUENTIAL,
+                (code, path, context, name) -> {
+                    if (code == KeeperException.Code.OK.intValue()) {
+                        onCreated.run();
+                    }
+                },
+                null);
         return new ZooKeeperClient(client);
     }
 
