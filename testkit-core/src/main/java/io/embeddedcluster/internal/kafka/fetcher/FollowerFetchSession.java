@@ -95,6 +95,11 @@ final class FollowerFetchSession {
         nextEpoch = INITIAL_EPOCH;
     }
 
+    /** Lets go of the partitions, so that their logs do not stay in memory while the other end still has the connection. */
+    void end() {
+        partitions = Map.of();
+    }
+
     private static void forget(FetchRequest request, TopicIdPartition key) {
         List<FetchRequest.ForgottenTopic> topics = request.forgottenTopicsData();
         FetchRequest.ForgottenTopic last = topics.isEmpty() ? null : topics.get(topics.size() - 1);

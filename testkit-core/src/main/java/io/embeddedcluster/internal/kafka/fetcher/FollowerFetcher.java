@@ -104,6 +104,7 @@ final class FollowerFetcher {
         followed.values().forEach(FollowedPartition::end);
         followed.clear();
         unsettled.clear();
+        session.end();
         if (reconnect != null) {
             reconnect.cancel();
         }
