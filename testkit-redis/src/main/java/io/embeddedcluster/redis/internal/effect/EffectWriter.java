@@ -1,9 +1,9 @@
 package io.embeddedcluster.redis.internal.effect;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import java.io.ByteArrayOutputStream;
+import io.embeddedcluster.redis.internal.wire.FrameBuffer;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Writes groups of effects one after the other, with a {@code SELECT} if the database changes. */
@@ -22,43 +22,50 @@ public final class EffectWriter {
 
     /** {@return the bytes of one group. Its reader applies several effects as one transaction} */
     public ByteBuffer write(List<Effect> group) {
-        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        List<List<Bytes>> commands = new ArrayList<>();
         boolean isTransaction = group.size() > 1;
         if (isTransaction) {
-            select(group.get(0).database(), written);
-            add(MULTI, written);
+            select(group.get(0).database(), commands);
+            commands.add(MULTI);
         }
         for (Effect effect : group) {
-            select(effect.database(), written);
-            add(effect.command(), written);
+            select(effect.database(), commands);
+            commands.add(effect.command());
         }
         if (isTransaction) {
-            add(EXEC, written);
+            commands.add(EXEC);
         }
-        return ByteBuffer.wrap(written.toByteArray());
+        return bytesOf(commands);
     }
 
-    private void select(int wanted, ByteArrayOutputStream written) {
+    private void select(int wanted, List<List<Bytes>> commands) {
         if (wanted != database) {
             database = wanted;
-            add(List.of(Bytes.of("SELECT"), Bytes.of(wanted)), written);
+            commands.add(List.of(Bytes.of("SELECT"), Bytes.of(wanted)));
         }
     }
 
     /** {@return the bytes of one command, as a client sends it} */
     public static ByteBuffer command(List<Bytes> command) {
-        ByteArrayOutputStream written = new ByteArrayOutputStream();
-        add(command, written);
-        return ByteBuffer.wrap(written.toByteArray());
+        return bytesOf(List.of(command));
     }
 
-    private static void add(List<Bytes> command, ByteArrayOutputStream written) {
-        written.writeBytes(("*" + command.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
-        for (Bytes argument : command) {
-            written.writeBytes(("$" + argument.length() + "\r\n").getBytes(StandardCharsets.US_ASCII));
-            written.writeBytes(argument.toArray());
-            written.write('\r');
-            written.write('\n');
+    /** The backlog keeps the buffer for a long time, so the buffer has no spare room. */
+    private static ByteBuffer bytesOf(List<List<Bytes>> commands) {
+        int size = 0;
+        for (List<Bytes> command : commands) {
+            size += FrameBuffer.headerBytes(command.size());
+            for (Bytes argument : command) {
+                size = Math.addExact(size, FrameBuffer.headerBytes(argument.length()) + argument.length() + 2);
+            }
         }
+        FrameBuffer written = new FrameBuffer(size);
+        for (List<Bytes> command : commands) {
+            written.header('*', command.size());
+            for (Bytes argument : command) {
+                written.bulk('$', argument);
+            }
+        }
+        return written.toBuffer();
     }
 }

@@ -59,6 +59,11 @@ public final class Bytes implements Comparable<Bytes> {
         return content.clone();
     }
 
+    /** Copies the bytes into an array, from this index of the array on. */
+    void copyTo(byte[] target, int index) {
+        System.arraycopy(content, 0, target, index, content.length);
+    }
+
     /** {@return a read-only view} */
     public ByteBuffer toBuffer() {
         return ByteBuffer.wrap(content).asReadOnlyBuffer();

@@ -2,7 +2,6 @@ package io.embeddedcluster.redis.internal.wire;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.nio.charset.StandardCharsets;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -13,34 +12,33 @@ public final class Numbers {
     /** Up to it, a whole number is written as an integer. */
     private static final double LARGEST_WHOLE = 1L << 62;
 
-    private static final int MOST_DIGITS = 20;
-
     /** A number of so many decimal digits is the same after it was a {@code double}. */
     private static final int SURE_DIGITS = 15;
 
     /** With more zeros beside its digits, a number has an exponent. */
     private static final int MOST_ZEROS = 7;
 
-    private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
-    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
-    private static final Pattern HEXADECIMAL =
-            Pattern.compile("[+-]?0[xX](\\p{XDigit}+\\.?\\p{XDigit}*|\\.\\p{XDigit}+)([pP][+-]?\\d+)?");
-    private static final Pattern ZERO = Pattern.compile("[+-]?(0[xX])?[0.]+([eEpP]|$)");
-
     private Numbers() {}
 
     /** {@return the number, if the bytes are an integer of 64 bits without any other character} */
     public static OptionalLong whole(Bytes bytes) {
-        if (bytes.length() == 0 || bytes.length() > MOST_DIGITS) {
+        boolean isNegative = bytes.length() > 1 && bytes.at(0) == '-';
+        int first = isNegative ? 1 : 0;
+        if (bytes.length() == 0 || (bytes.at(first) == '0' && bytes.length() > 1)) {
             return OptionalLong.empty();
         }
-        String text = new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
-        try {
-            long number = Long.parseLong(text);
-            return Long.toString(number).equals(text) ? OptionalLong.of(number) : OptionalLong.empty();
-        } catch (NumberFormatException e) {
-            return OptionalLong.empty();
+        long negated = 0; // the smallest long has no positive counterpart
+        for (int index = first; index < bytes.length(); index++) {
+            int digit = bytes.at(index) - '0';
+            if (digit < 0 || digit > 9 || negated < (Long.MIN_VALUE + digit) / 10) {
+                return OptionalLong.empty();
+            }
+            negated = negated * 10 - digit;
         }
+        if (isNegative) {
+            return OptionalLong.of(negated);
+        }
+        return negated == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(-negated);
     }
 
     /** {@return the number, if the bytes are a floating-point number of 64 bits or an infinity} */
@@ -49,9 +47,9 @@ public final class Numbers {
         OptionalDouble number = parse(text);
         boolean isOutOfRange = number.isPresent()
                 && (number.getAsDouble() == 0
-                        ? !ZERO.matcher(text).lookingAt()
+                        ? !Syntax.ZERO.matcher(text).lookingAt()
                         : Double.isInfinite(number.getAsDouble())
-                                && !INFINITY.matcher(text).matches());
+                                && !Syntax.INFINITY.matcher(text).matches());
         return isOutOfRange ? OptionalDouble.empty() : number;
     }
 
@@ -64,13 +62,13 @@ public final class Numbers {
     }
 
     private static OptionalDouble parse(String text) {
-        if (INFINITY.matcher(text).matches()) {
+        if (Syntax.INFINITY.matcher(text).matches()) {
             return OptionalDouble.of(text.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY);
         }
-        if (DECIMAL.matcher(text).matches()) {
+        if (Syntax.DECIMAL.matcher(text).matches()) {
             return OptionalDouble.of(Double.parseDouble(text));
         }
-        if (HEXADECIMAL.matcher(text).matches()) {
+        if (Syntax.HEXADECIMAL.matcher(text).matches()) {
             // Java needs an exponent.
             return OptionalDouble.of(Double.parseDouble(text.matches(".*[pP].*") ? text : text + "p0"));
         }
@@ -108,5 +106,14 @@ public final class Numbers {
             digits++;
         }
         return exact.round(new MathContext(digits)).stripTrailingZeros();
+    }
+
+    /** The forms of floating-point numbers. Most tests use none, and need not wait until the patterns are compiled. */
+    private static final class Syntax {
+        static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
+        static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
+        static final Pattern HEXADECIMAL =
+                Pattern.compile("[+-]?0[xX](\\p{XDigit}+\\.?\\p{XDigit}*|\\.\\p{XDigit}+)([pP][+-]?\\d+)?");
+        static final Pattern ZERO = Pattern.compile("[+-]?(0[xX])?[0.]+([eEpP]|$)");
     }
 }

@@ -1,18 +1,23 @@
 package io.embeddedcluster.redis.internal.wire;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 
-/** Writes replies, one after the other, in one version of the protocol. */
+/** Writes replies, one after the other. */
 public final class ReplyWriter {
 
-    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
-    private final boolean isThird;
+    private static final int FIRST_CAPACITY_BYTES = 32;
+
+    private final FrameBuffer written = new FrameBuffer(FIRST_CAPACITY_BYTES);
+    private boolean isThird;
 
     /** @param version of the protocol, 2 or 3 */
     public ReplyWriter(int version) {
-        this.isThird = version == 3;
+        setVersion(version);
+    }
+
+    /** Sets the version of the protocol for the next replies, 2 or 3. */
+    public void setVersion(int version) {
+        isThird = version == 3;
     }
 
     /** {@return whether the client speaks version 3} */
@@ -21,24 +26,20 @@ public final class ReplyWriter {
     }
 
     void line(char type, String text) {
-        written.write(type);
-        written.writeBytes(text.getBytes(StandardCharsets.UTF_8));
-        endLine();
+        written.line(type, text);
     }
 
     void bulk(char type, Bytes bytes) {
-        line(type, Integer.toString(bytes.length()));
-        written.writeBytes(bytes.toArray());
-        endLine();
+        written.bulk(type, bytes);
     }
 
-    private void endLine() {
-        written.write('\r');
-        written.write('\n');
+    /** {@return the number of bytes that were written} */
+    public int size() {
+        return written.size();
     }
 
     /** {@return all that was written} */
     public ByteBuffer toBuffer() {
-        return ByteBuffer.wrap(written.toByteArray());
+        return written.toBuffer();
     }
 }

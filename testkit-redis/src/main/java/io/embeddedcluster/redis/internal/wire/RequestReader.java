@@ -21,6 +21,7 @@ public final class RequestReader {
 
     private byte[] waiting = new byte[0];
     private int position;
+    private int limit;
     /** The arguments of the present request that have arrived, and how many are missing. */
     private final List<Bytes> arguments = new ArrayList<>();
 
@@ -30,11 +31,16 @@ public final class RequestReader {
 
     /** Adds bytes from the client. */
     public void add(ByteBuffer bytes) {
-        int kept = waiting.length - position;
-        byte[] joined = Arrays.copyOfRange(waiting, position, position + kept + bytes.remaining());
-        bytes.get(joined, kept, bytes.remaining());
-        waiting = joined;
-        position = 0;
+        int kept = waitingBytes();
+        int added = bytes.remaining();
+        if (waiting.length - limit < added) {
+            // The spare room keeps a long value, which arrives in many pieces, from being copied with each piece.
+            waiting = Arrays.copyOfRange(waiting, position, position + kept + Math.max(added, kept / 2));
+            position = 0;
+            limit = kept;
+        }
+        bytes.get(waiting, limit, added);
+        limit += added;
     }
 
     /** Sets whether the client must still give the password. Until then, its requests must be short. */
@@ -44,7 +50,7 @@ public final class RequestReader {
 
     /** {@return how many bytes wait to be read} */
     public int waitingBytes() {
-        return waiting.length - position;
+        return limit - position;
     }
 
     /**
@@ -120,9 +126,9 @@ public final class RequestReader {
     /** {@return the next line without its end; empty if it is not complete} */
     private Optional<Bytes> line() throws RequestException {
         boolean isTyped = missingArguments == 0 && waitingBytes() > 0 && waiting[position] != '*';
-        for (int end = position; end < waiting.length; end++) {
+        for (int end = position; end < limit; end++) {
             if (waiting[end] == (isTyped ? '\n' : '\r')) {
-                return isTyped || end + 1 < waiting.length ? Optional.of(line(end, isTyped)) : Optional.empty();
+                return isTyped || end + 1 < limit ? Optional.of(line(end, isTyped)) : Optional.empty();
             }
         }
         if (waitingBytes() > MOST_LINE_BYTES) {
