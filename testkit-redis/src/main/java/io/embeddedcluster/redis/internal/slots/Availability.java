@@ -49,18 +49,19 @@ final class Availability {
     }
 
     private boolean reachesMajority() {
-        long reachable = around.table().all().stream()
-                .filter(node -> node.isVoter() && node.health() == Health.OK)
-                .count();
+        int reachable = 0;
+        for (KnownNode node : around.table().all()) {
+            reachable += node.isVoter() && node.health() == Health.OK ? 1 : 0;
+        }
         return reachable >= around.quorum();
     }
 
     /** {@return whether each slot has an owner that has not failed} */
     private boolean isCovered() {
-        return around.table().all().stream()
-                        .filter(node -> !node.isFailed())
-                        .mapToInt(node -> node.slots().cardinality())
-                        .sum()
-                == HashSlot.COUNT;
+        int covered = 0;
+        for (KnownNode node : around.table().all()) {
+            covered += node.isFailed() ? 0 : node.slotCount();
+        }
+        return covered == HashSlot.COUNT;
     }
 }

@@ -6,6 +6,7 @@ import io.embeddedcluster.redis.internal.slots.BusMessage.Header;
 import io.embeddedcluster.redis.internal.slots.BusMessage.Heartbeat;
 import io.embeddedcluster.redis.internal.slots.BusMessage.HeartbeatKind;
 import io.embeddedcluster.redis.internal.slots.KnownNode.Health;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -64,11 +65,14 @@ final class Bus {
 
     private List<Gossip> gossip() {
         long now = clock.getAsLong();
-        return table.others().stream()
-                .filter(node -> !node.isLost() && !node.isHandshake())
-                .map(node -> new Gossip(
-                        node.id(), node.address(), node.health() != Health.OK, Math.max(0, now - node.pongMillis())))
-                .toList();
+        List<Gossip> gossip = new ArrayList<>();
+        for (KnownNode node : table.others()) {
+            if (!node.isLost() && !node.isHandshake()) {
+                long pongAgeMillis = Math.max(0, now - node.pongMillis());
+                gossip.add(new Gossip(node.id(), node.address(), node.health() != Health.OK, pongAgeMillis));
+            }
+        }
+        return gossip;
     }
 
     void send(KnownNode node, Body body) {

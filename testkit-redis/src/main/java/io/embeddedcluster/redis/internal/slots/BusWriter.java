@@ -3,10 +3,6 @@ package io.embeddedcluster.redis.internal.slots;
 import io.embeddedcluster.redis.internal.slots.BusMessage.Gossip;
 import io.embeddedcluster.redis.internal.slots.BusMessage.Header;
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
@@ -15,8 +11,10 @@ import java.util.List;
 /** Writes a message as bytes: the header, the kind of the message, and its fields. The format is our own, because no client sees it. */
 final class BusWriter {
 
-    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
-    private final DataOutputStream out = new DataOutputStream(written);
+    /** Enough for a heartbeat in a cluster of six nodes. */
+    private static final int FIRST_CAPACITY_BYTES = 640;
+
+    private ByteBuffer written = ByteBuffer.allocate(FIRST_CAPACITY_BYTES);
 
     private BusWriter() {}
 
@@ -33,45 +31,42 @@ final class BusWriter {
                 .number(header.offset())
                 .flag(header.isPaused());
         message.body().writeTo(writer);
-        return ByteBuffer.wrap(writer.written.toByteArray());
+        return writer.written.flip();
     }
 
     BusWriter kind(int kind) {
-        return put(() -> out.writeByte(kind));
+        room(Byte.BYTES).put((byte) kind);
+        return this;
     }
 
     BusWriter text(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return put(() -> {
-            out.writeShort(bytes.length);
-            out.write(bytes);
-        });
+        room(Short.BYTES + bytes.length).putShort((short) bytes.length).put(bytes);
+        return this;
     }
 
     BusWriter bytes(Bytes bytes) {
-        return put(() -> {
-            out.writeInt(bytes.length());
-            out.write(bytes.toArray());
-        });
+        room(Integer.BYTES + bytes.length()).putInt(bytes.length()).put(bytes.toBuffer());
+        return this;
     }
 
     BusWriter number(long number) {
-        return put(() -> out.writeLong(number));
+        room(Long.BYTES).putLong(number);
+        return this;
     }
 
     BusWriter flag(boolean flag) {
-        return put(() -> out.writeBoolean(flag));
+        room(Byte.BYTES).put((byte) (flag ? 1 : 0));
+        return this;
     }
 
     BusWriter slots(BitSet slots) {
         List<SlotRange> ranges = SlotRange.of(slots);
-        return put(() -> {
-            out.writeShort(ranges.size());
-            for (SlotRange range : ranges) {
-                out.writeShort(range.from());
-                out.writeShort(range.to());
-            }
-        });
+        room(Short.BYTES).putShort((short) ranges.size());
+        for (SlotRange range : ranges) {
+            room(2 * Short.BYTES).putShort((short) range.from()).putShort((short) range.to());
+        }
+        return this;
     }
 
     private BusWriter address(NodeAddress address) {
@@ -79,25 +74,18 @@ final class BusWriter {
     }
 
     BusWriter gossip(List<Gossip> gossip) {
-        put(() -> out.writeShort(gossip.size()));
-        gossip.forEach(about -> text(about.id())
-                .address(about.address())
-                .flag(about.isFailing())
-                .number(about.pongAgeMillis()));
+        room(Short.BYTES).putShort((short) gossip.size());
+        for (Gossip about : gossip) {
+            text(about.id()).address(about.address()).flag(about.isFailing()).number(about.pongAgeMillis());
+        }
         return this;
     }
 
-    private BusWriter put(Field field) {
-        try {
-            field.write();
-            return this;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** {@return the buffer, with room for so many more bytes} */
+    private ByteBuffer room(int count) {
+        if (written.remaining() < count) {
+            written = ByteBuffer.allocate(2 * written.position() + count).put(written.flip());
         }
-    }
-
-    @FunctionalInterface
-    private interface Field {
-        void write() throws IOException;
+        return written;
     }
 }

@@ -32,6 +32,7 @@ public final class KnownNode {
     private final String id;
     private final boolean isHandshake;
     private final BitSet slots = new BitSet(HashSlot.COUNT);
+    private int slotCount;
     private final Map<String, Long> reports = new TreeMap<>();
     private NodeAddress address;
     private @Nullable String masterId;
@@ -84,7 +85,7 @@ public final class KnownNode {
 
     /** {@return whether the address is unknown, because another node answers at the old one} */
     public boolean isLost() {
-        return address.equals(NodeAddress.UNKNOWN);
+        return address.isUnknown();
     }
 
     public boolean isMaster() {
@@ -124,7 +125,23 @@ public final class KnownNode {
     }
 
     public int slotCount() {
-        return slots.cardinality();
+        return slotCount;
+    }
+
+    /**
+     * Adds slots that the node does not own yet.
+     *
+     * @param end exclusive
+     */
+    void addSlots(int start, int end) {
+        slots.set(start, end);
+        slotCount += end - start;
+    }
+
+    /** Removes a slot that the node owns. */
+    void removeSlot(int slot) {
+        slots.clear(slot);
+        slotCount--;
     }
 
     /** {@return whether the node has a vote} */

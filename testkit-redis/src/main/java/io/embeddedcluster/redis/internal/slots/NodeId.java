@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.slots;
 
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /** Makes the ids of nodes. */
 final class NodeId {
@@ -12,6 +11,10 @@ final class NodeId {
 
     /** {@return a new id: 40 hexadecimal digits} */
     static String random(RandomGenerator random) {
-        return random.ints(DIGITS, 0, 16).mapToObj(Integer::toHexString).collect(Collectors.joining());
+        char[] digits = new char[DIGITS];
+        for (int index = 0; index < DIGITS; index++) {
+            digits[index] = Character.forDigit(random.nextInt(16), 16);
+        }
+        return new String(digits);
     }
 }

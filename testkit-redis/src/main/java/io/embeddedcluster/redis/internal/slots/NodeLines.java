@@ -107,7 +107,8 @@ public final class NodeLines {
                         fields[1].substring(0, colon),
                         Integer.parseInt(fields[1].substring(colon + 1, at)),
                         Integer.parseInt(fields[1].substring(at + 1))));
-        node.setConfigEpoch(Long.parseLong(fields[6]));
+        // The line of a replica has the epoch of its master. The replica can still win an election in an older epoch.
+        node.setConfigEpoch(fields[3].equals("-") ? Long.parseLong(fields[6]) : 0);
         List<String> flags = List.of(fields[2].split(",", -1));
         if (flags.contains("fail")) {
             node.fail(KnownNode.NEVER);

@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.slots;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -69,7 +68,11 @@ public final class NodeTable {
 
     /** {@return the number of masters with slots} */
     public int voterCount() {
-        return (int) nodes.values().stream().filter(KnownNode::isVoter).count();
+        int count = 0;
+        for (KnownNode node : nodes.values()) {
+            count += node.isVoter() ? 1 : 0;
+        }
+        return count;
     }
 
     void add(KnownNode node) {
@@ -115,7 +118,7 @@ public final class NodeTable {
     void assign(int slot, KnownNode master) {
         release(slot);
         owners[slot] = master;
-        master.slots().set(slot);
+        master.addSlots(slot, slot + 1);
     }
 
     /**
@@ -124,8 +127,12 @@ public final class NodeTable {
      * @param end exclusive
      */
     void assignFree(int start, int end, KnownNode master) {
-        Arrays.fill(owners, start, end, master);
-        master.slots().set(start, end);
+        // Arrays.fill is slow in a new JVM, which interprets its loop.
+        owners[start] = master;
+        for (int filled = 1; filled < end - start; filled *= 2) {
+            System.arraycopy(owners, start, owners, start + filled, Math.min(filled, end - start - filled));
+        }
+        master.addSlots(start, end);
         unclaimed.clear(start, end);
         isChanged = true;
     }
@@ -134,7 +141,7 @@ public final class NodeTable {
     void release(int slot) {
         KnownNode owner = owners[slot];
         if (owner != null) {
-            owner.slots().clear(slot);
+            owner.removeSlot(slot);
             if (owner.equals(shardMaster(myself))) {
                 lost.set(slot);
             }

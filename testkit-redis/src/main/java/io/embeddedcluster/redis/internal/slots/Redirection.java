@@ -57,8 +57,10 @@ public final class Redirection {
         if (cluster.table().owner(slot).isEmpty()) {
             return Optional.of("CLUSTERDOWN Hash slot not served");
         }
-        if (access.keys().stream().anyMatch(key -> HashSlot.of(key) != slot)) {
-            return Optional.of("CROSSSLOT Keys in request don't hash to the same slot");
+        for (int index = 1; index < access.keys().size(); index++) {
+            if (HashSlot.of(access.keys().get(index)) != slot) {
+                return Optional.of("CROSSSLOT Keys in request don't hash to the same slot");
+            }
         }
         return downtime(access);
     }

@@ -32,6 +32,9 @@ final class SlotClaims {
         if (isNews) {
             correct(sender, header);
         }
+        if (!sender.isMaster() && around.myself().isReplicaOf(sender)) {
+            followGrandmaster();
+        }
         if (sender.isMaster()
                 && around.myself().isMaster()
                 && header.configEpoch() == around.myself().configEpoch()

@@ -23,7 +23,7 @@ class ClusterMutationTest {
 
     /** A cluster with one broken rule. */
     enum Mutation {
-        VOTES_TWICE_IN_AN_EPOCH(14, new ClusterRules() {
+        VOTES_TWICE_IN_AN_EPOCH(0, new ClusterRules() {
             @Override
             boolean mayVote(long lastVoteEpoch, long currentEpoch) {
                 return true;
@@ -35,7 +35,7 @@ class ClusterMutationTest {
                 return false;
             }
         }),
-        VOTES_IN_OLD_EPOCHS(167, new ClusterRules() {
+        VOTES_IN_OLD_EPOCHS(6, new ClusterRules() {
             @Override
             boolean isOver(long requestEpoch, long currentEpoch) {
                 return false;
@@ -47,19 +47,19 @@ class ClusterMutationTest {
                 return oldEpoch;
             }
         }),
-        WINS_WITHOUT_VOTES(0, new ClusterRules() {
+        WINS_WITHOUT_VOTES(5, new ClusterRules() {
             @Override
             int quorum(int voters) {
                 return 0;
             }
         }),
-        ONE_VOTE_IS_ENOUGH(3, new ClusterRules() {
+        ONE_VOTE_IS_ENOUGH(19, new ClusterRules() {
             @Override
             int quorum(int voters) {
                 return 1;
             }
         }),
-        HALF_OF_THE_VOTES_IS_ENOUGH(3, new ClusterRules() {
+        HALF_OF_THE_VOTES_IS_ENOUGH(19, new ClusterRules() {
             @Override
             int quorum(int voters) {
                 return voters / 2;
@@ -77,7 +77,7 @@ class ClusterMutationTest {
                 return true;
             }
         }),
-        KEEPS_EQUAL_EPOCHS(6, new ClusterRules() {
+        KEEPS_EQUAL_EPOCHS(37, new ClusterRules() {
             @Override
             boolean yieldsTo(String otherId, String ownId) {
                 return false;

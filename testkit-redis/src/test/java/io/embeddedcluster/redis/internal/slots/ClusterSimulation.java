@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.simulated.Split;
 import io.embeddedcluster.redis.internal.slots.SimulatedCluster.Member;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One simulated run of a cluster, which depends only on the seed: first faults and commands of users, then a quiet time in which the nodes must
- * agree. {@link Elections} are checked after each event.
+ * agree. {@link Votes} and {@link Elections} are checked after each event.
  */
 final class ClusterSimulation {
 
@@ -29,6 +30,7 @@ final class ClusterSimulation {
     private final SimulatedCluster cluster;
     private final List<Split> splits = new ArrayList<>();
     private final Map<Member, Long> lastVotes = new HashMap<>();
+    private final List<Integer> movedSlots = new ArrayList<>();
     private final RandomGenerator nemesis;
     /** Whether users move slots and take over masters. Both change epochs without votes, so that two replicas can win the same slot. */
     private final boolean isReconfigured;
@@ -80,6 +82,7 @@ final class ClusterSimulation {
     }
 
     private void check(@Nullable NodeName name) {
+        cluster.votes().requireValid();
         if (!isReconfigured) {
             cluster.elections().requireOneWinner();
         }
@@ -158,6 +161,7 @@ final class ClusterSimulation {
             return;
         }
         int slot = source.self().ranges().get(0).from();
+        movedSlots.add(slot);
         String from = source.self().id();
         String to = target.self().id();
         target.command(admin -> admin.importFrom(slot, from));
@@ -198,6 +202,9 @@ final class ClusterSimulation {
             bootIfDown(member);
         });
         world.schedule(Duration.ofSeconds(1), this::closeSlots);
+        if (isReconfigured) {
+            world.schedule(PEACE.dividedBy(2), this::adoptSlots);
+        }
     }
 
     /** Ends moves of slots that a fault has interrupted, because only a user can do that. */
@@ -208,5 +215,26 @@ final class ClusterSimulation {
             open.addAll(member.running().table().migrating().keySet());
             open.forEach(slot -> member.command(admin -> admin.stop(slot)));
         });
+    }
+
+    /**
+     * A fault can make the target of a move miss its commands, while the source gives the slot away. Then no master claims the slot until a user
+     * repairs it, as {@code redis-cli --cluster fix} does. This repair leaves each slot alone that any master claims.
+     */
+    private void adoptSlots() {
+        BitSet orphans = new BitSet();
+        movedSlots.forEach(orphans::set);
+        cluster.members()
+                .forEach(member -> orphans.andNot(member.running().table().ownSlots()));
+        Member master = cluster.members().stream()
+                .filter(member -> member.self().isVoter())
+                .findFirst()
+                .orElseThrow();
+        String id = master.self().id();
+        orphans.stream()
+                .forEach(slot -> master.command(admin -> {
+                    admin.importFrom(slot, id);
+                    admin.assign(slot, id);
+                }));
     }
 }

@@ -28,6 +28,7 @@ final class SimulatedCluster {
     private final List<Member> members = new ArrayList<>();
     private final ClusterPlan plan;
     private final Elections elections = new Elections();
+    private final Votes votes = new Votes();
 
     /** @param nodes how many nodes, the masters included */
     SimulatedCluster(SimulatedWorld world, ClusterSpec spec, ClusterRules rules, int masters, int nodes) {
@@ -49,6 +50,10 @@ final class SimulatedCluster {
 
     Elections elections() {
         return elections;
+    }
+
+    Votes votes() {
+        return votes;
     }
 
     List<Member> members() {
@@ -141,7 +146,7 @@ final class SimulatedCluster {
             ClusterMember started = new ClusterMember(
                     () -> spec,
                     rules,
-                    newHost,
+                    votes.watch(newHost),
                     server,
                     plan.seat(members.indexOf(this)),
                     SimulatedCluster.this::nodeAt,
