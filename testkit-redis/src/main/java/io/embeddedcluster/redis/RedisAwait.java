@@ -39,7 +39,7 @@ public final class RedisAwait {
         until("all keys are served", () -> redis.topology().servesAllSlots());
     }
 
-    /** Waits until all servers run, and each replica has all data of its master. */
+    /** Waits until all servers run, and each replica has all data of its master. A master that was replaced must have become a replica. */
     public void isFullyReplicated() {
         until(
                 "all replicas have the data of their masters",

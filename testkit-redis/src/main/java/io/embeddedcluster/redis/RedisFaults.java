@@ -1,12 +1,11 @@
 package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.FaultTarget;
-import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.fault.RecordFiles;
+import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import java.util.Collection;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Injects faults into Redis servers. Threading: any thread but an event loop. */
@@ -15,10 +14,10 @@ public final class RedisFaults extends FaultInjector {
     /** Redis has no topics, so no files have the records of one. */
     static final RecordFiles NO_RECORD_FILES = (node, topic) -> file -> false;
 
-    private final Engine engine;
+    private final RedisEngine engine;
     private final ActiveFaults active;
 
-    RedisFaults(Engine engine, ActiveFaults active, Supplier<? extends Collection<? extends FaultTarget>> nodes) {
+    RedisFaults(RedisEngine engine, ActiveFaults active, Supplier<? extends Collection<? extends FaultTarget>> nodes) {
         super(engine, active, nodes, NO_RECORD_FILES);
         this.engine = engine;
         this.active = active;
@@ -26,6 +25,6 @@ public final class RedisFaults extends FaultInjector {
 
     /** Selects a server, to inject faults into its work. */
     public RedisNodeFaults on(FaultTarget node) {
-        return new RedisNodeFaults(engine, active, Set.of(nodeName(node)));
+        return new RedisNodeFaults(engine, active, nodeName(node));
     }
 }

@@ -1,16 +1,26 @@
 package io.embeddedcluster.redis;
 
-import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.NodeInjector;
+import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** Injects faults into the work of a server. Immutable. Threading: any thread but an event loop. */
 public final class RedisNodeFaults extends NodeInjector {
 
-    RedisNodeFaults(Engine engine, ActiveFaults active, Set<String> nodes) {
-        super(engine, active, nodes);
+    private final RedisEngine engine;
+    private final ActiveFaults active;
+    private final String node;
+
+    RedisNodeFaults(RedisEngine engine, ActiveFaults active, String node) {
+        super(engine, active, Set.of(node));
+        this.engine = engine;
+        this.active = active;
+        this.node = node;
     }
 
     /**
@@ -20,6 +30,20 @@ public final class RedisNodeFaults extends NodeInjector {
      */
     public RedisCommandFaults command(String name) {
         String command = name.toUpperCase(Locale.ROOT);
-        return new RedisCommandFaults(requests(command, Set.of(command)));
+        return new RedisCommandFaults(requests(command, Set.of(command)), Optional.empty());
+    }
+
+    /**
+     * Makes the server give clients its present answers to {@code CLUSTER SLOTS}, {@code CLUSTER SHARDS} and {@code CLUSTER NODES}, whatever happens
+     * to the cluster later. The server still takes part in failovers, and its redirections name the true master. The fault stays when the server
+     * restarts. It does not change these commands inside a transaction or a script.
+     *
+     * @return the fault, which fires with each such answer
+     * @throws IllegalStateException if the servers are no cluster, or if this server is down or paused
+     */
+    public Fault freezeTopology() {
+        String description = "frozen topology at " + nodes();
+        active.require(NodeCapability.REQUEST_FAULTS, description);
+        return active.add(description, engine.freezeTopology(node));
     }
 }

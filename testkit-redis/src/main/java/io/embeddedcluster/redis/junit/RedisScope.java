@@ -8,6 +8,9 @@ public enum RedisScope {
     /** New servers for each test method. */
     METHOD,
 
-    /** The same servers for all classes and methods of the test run that ask for equal servers. */
+    /**
+     * The same servers for all classes and methods that ask for equal servers and run at the same time. When the last of them has ended, the servers
+     * are closed, so the next class finds new and empty ones.
+     */
     SHARED
 }

@@ -1,24 +1,30 @@
 package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import io.embeddedcluster.redis.internal.wire.Reply;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** All commands of a server, by name. */
 public final class CommandTable {
 
     private static final int SHOWN_ARGUMENT_BYTES = 128;
+    private static final int MOST_SPELLINGS = 1_000;
 
     private final NavigableMap<String, Entry> commands = new TreeMap<>();
-    private @Nullable Runnable others;
+    private final Queue<Runnable> laterGroups = new ArrayDeque<>();
+
+    /** The commands without subcommands that requests have named, as the requests spell them. */
+    private final Map<Bytes, Entry> bySpelling = new LinkedHashMap<>();
 
     /** Adds a command whose keys are at fixed places. A subcommand has the name of its command before its own, as in {@code xgroup|create}. */
     public void add(CommandSpec spec, Command command) {
@@ -47,35 +53,33 @@ public final class CommandTable {
         if (end >= 0) {
             String parent = spec.name().substring(0, end);
             CommandSpec help = CommandSpec.keyless(parent + "|help", 2, "loading", "stale");
-            commands.putIfAbsent(help.name(), new Entry(help, help::keys, call -> help(parent)));
+            commands.putIfAbsent(help.name(), new Entry(help, help::keys, call -> HelpTexts.of(parent)));
         }
     }
 
     /**
-     * Adds further commands when they are first needed.
+     * Adds a group of commands when a request names a command that the table does not have yet. Groups are added in the order of these calls. A
+     * command that also runs without a subcommand must be in one group with its subcommands.
      *
-     * @param adding calls the other methods for each of these commands
+     * @param adding calls the other methods for each command of the group
      */
     public void addLater(Runnable adding) {
-        others = adding;
+        laterGroups.add(adding);
     }
 
     /** Returns whether there are more commands now. */
-    private boolean addOthers() {
-        Runnable adding = others;
-        others = null;
+    private boolean addNextGroup() {
+        Runnable adding = laterGroups.poll();
         if (adding != null) {
             adding.run();
         }
         return adding != null;
     }
 
-    /** {@return the names of the subcommands; a real server also explains them} */
-    private Reply help(String command) {
-        return Reply.of(subcommands(command).stream()
-                .map(entry ->
-                        new Reply.Status(entry.spec.name().replace('|', ' ').toUpperCase(Locale.ROOT)))
-                .toList());
+    private void addOthers() {
+        while (!laterGroups.isEmpty()) {
+            addNextGroup();
+        }
     }
 
     /**
@@ -84,7 +88,11 @@ public final class CommandTable {
      * @throws CommandException if there is no such command, or if the request has too many or too few arguments
      */
     public Entry find(List<Bytes> request) {
-        Entry entry = search(request).orElseThrow(() -> unknown(request));
+        Optional<Entry> found = search(request);
+        if (found.isEmpty()) {
+            throw unknown(request);
+        }
+        Entry entry = found.get();
         if (!entry.spec.accepts(request.size())) {
             throw wrongCount(entry.spec.name());
         }
@@ -93,14 +101,23 @@ public final class CommandTable {
 
     /** {@return the command or subcommand that a request names} */
     public Optional<Entry> search(List<Bytes> request) {
+        Entry known = bySpelling.get(request.get(0));
+        if (known != null) {
+            return Optional.of(known);
+        }
         String name = request.get(0).text();
         if (name.indexOf('|') >= 0) {
             return Optional.empty();
         }
-        Optional<Entry> found = request.size() > 1 && !presentSubcommands(name).isEmpty()
-                ? present(name + "|" + request.get(1).text())
-                : present(name);
-        return found.isEmpty() && addOthers() ? search(request) : found;
+        boolean hasSubcommands = !presentSubcommands(name).isEmpty();
+        Optional<Entry> found = present(
+                hasSubcommands && request.size() > 1
+                        ? name + "|" + request.get(1).text()
+                        : name);
+        if (found.isPresent() && !hasSubcommands && bySpelling.size() < MOST_SPELLINGS) {
+            bySpelling.put(request.get(0), found.get());
+        }
+        return found.isEmpty() && addNextGroup() ? search(request) : found;
     }
 
     private CommandException unknown(List<Bytes> request) {

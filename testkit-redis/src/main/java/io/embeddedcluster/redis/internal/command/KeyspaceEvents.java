@@ -39,6 +39,9 @@ public final class KeyspaceEvents {
 
     /** Publishes the changes of a command that has ended. */
     public void publish(String command, Call call) {
+        if (changes.isEmpty() && call.events().isEmpty()) {
+            return;
+        }
         List<Change> ended = new ArrayList<>(changes);
         changes.clear();
         // observed: the first key has its event first, but not if a command moves an element between lists.

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.command;
 import io.embeddedcluster.redis.internal.command.Parameter.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 public final class Settings {
 
     private final Map<String, Parameter> parameters = new TreeMap<>();
-    private final Map<String, String> values = new TreeMap<>();
+    private final Map<String, String> values = new LinkedHashMap<>();
     private final List<Runnable> listeners = new ArrayList<>();
 
     /**
@@ -54,7 +55,7 @@ public final class Settings {
         add("timeout", "0", Kind.only("0"));
         given.forEach((name, value) -> {
             Parameter parameter = find(name).orElseThrow(() -> new IllegalArgumentException("no parameter " + name));
-            String problem = parameter.kind().equals(Kind.IMMUTABLE) ? "" : parameter.problemOf(value);
+            String problem = parameter.kind().is(Kind.IMMUTABLE) ? "" : parameter.problemOf(value);
             if (!problem.isEmpty()) {
                 throw new IllegalArgumentException(name + " " + value + ": " + problem);
             }

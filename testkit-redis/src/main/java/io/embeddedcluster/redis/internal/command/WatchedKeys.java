@@ -29,6 +29,9 @@ public final class WatchedKeys {
 
     /** A key has changed, expired, or was deleted. */
     public void changed(int database, Bytes key) {
+        if (watched.isEmpty()) {
+            return;
+        }
         Place place = new Place(database, key);
         watched.forEach((client, keys) -> {
             Boolean existed = keys.get(place);

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -17,6 +18,7 @@ import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.check.RedisChecker;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
+import io.embeddedcluster.redis.internal.node.FrozenTopology;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** Runs a Redis server and its replicas, or a cluster of servers. */
 public final class RedisEngine extends LiveEngine {
@@ -39,6 +42,8 @@ public final class RedisEngine extends LiveEngine {
 
     private final List<NodeSlot<RedisNode>> slots = new ArrayList<>();
     private final List<NodeControl> nodes = new ArrayList<>();
+    private final List<ClusterPlan.Seat> firstSeats = new ArrayList<>();
+    private final List<FrozenTopology> frozenTopologies = new ArrayList<>();
     private final boolean isCluster;
     private final WriteLedger ledger = new WriteLedger();
     private final RedisChecker checker;
@@ -95,19 +100,24 @@ public final class RedisEngine extends LiveEngine {
         for (int i = 0; i < count; i++) {
             int index = i;
             AtomicInteger starts = new AtomicInteger();
-            add(live, own, () -> Optional.of(seat(live.seed(), masters, index, starts.incrementAndGet())));
+            add(live, own, () -> Optional.of(seat(live.seed(), index, starts.incrementAndGet())));
+        }
+        List<NodeAddress> addresses =
+                slots.stream().map(RedisEngine::busAddress).toList();
+        ClusterPlan plan = new ClusterPlan(addresses, masters, new RandomStreams(live.seed()).stream("ids"));
+        for (int index = 0; index < count; index++) {
+            firstSeats.add(plan.seat(index));
         }
         start(live);
     }
 
     /** A node uses its seat only without data on its disk. After its first start, the disk was wiped, so the node does not know its cluster. */
-    private ClusterPlan.Seat seat(long seed, int masters, int index, int start) {
-        RandomStreams randoms = new RandomStreams(seed);
-        return start == 1
-                ? new ClusterPlan(slots.stream().map(RedisEngine::busAddress).toList(), masters, randoms.stream("ids"))
-                        .seat(index)
-                : new ClusterPlan(List.of(busAddress(slots.get(index))), 0, randoms.stream("id " + index + "/" + start))
-                        .seat(0);
+    private ClusterPlan.Seat seat(long seed, int index, int start) {
+        if (start == 1) {
+            return firstSeats.get(index);
+        }
+        RandomGenerator random = new RandomStreams(seed).stream("id " + index + "/" + start);
+        return new ClusterPlan(List.of(busAddress(slots.get(index))), 0, random).seat(0);
     }
 
     /** The nodes do not use the second port, but clients expect to see it at this distance. */
@@ -119,6 +129,7 @@ public final class RedisEngine extends LiveEngine {
 
     private void add(LiveNodes live, Map<String, String> parameters, Supplier<Optional<ClusterPlan.Seat>> seat) {
         int index = slots.size();
+        frozenTopologies.add(new FrozenTopology());
         slots.add(live.add(
                 NodeName.of("redis", index + 1),
                 0,
@@ -130,7 +141,8 @@ public final class RedisEngine extends LiveEngine {
                                 this::find,
                                 reason -> slots.get(index).endNow(false, reason),
                                 ledger,
-                                seat.get()))));
+                                seat.get(),
+                                frozenTopologies.get(index)))));
         nodes.add(new SlotControl(index + 1, slots.get(index)));
     }
 
@@ -176,6 +188,25 @@ public final class RedisEngine extends LiveEngine {
     /** {@return which server has which role} */
     public Topology topology() {
         return new Topology(slots);
+    }
+
+    /**
+     * Makes a node repeat what it tells clients about its cluster at present.
+     *
+     * @throws IllegalStateException if the servers are no cluster, or if the node is down or paused
+     */
+    public Disturbance freezeTopology(String node) {
+        if (!isCluster) {
+            throw new IllegalStateException(node + " has no topology (expected: a node of a Redis Cluster)");
+        }
+        int index = slots.stream().map(slot -> slot.name().value()).toList().indexOf(node);
+        FrozenTopology.Picture picture = slots.get(index)
+                .ask("show its topology", RedisNode::picture)
+                .orElseThrow(
+                        () -> new IllegalStateException(node + " is down or paused (expected: a node that answers)"));
+        FrozenTopology frozen = frozenTopologies.get(index);
+        frozen.add(picture);
+        return Disturbance.of(picture::shownCount, () -> frozen.remove(picture));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
+import io.embeddedcluster.redis.internal.slots.SlotRange;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -72,10 +73,24 @@ public final class Topology {
         Map<Integer, ServerRole> before = roles();
         Map<Integer, ServerRole> now = roles();
         return now.size() == servers.size()
+                && !hasReplacedMaster(now)
                 && now.values().stream()
                         .allMatch(role -> role.master().isEmpty()
                                 || (role.hasData()
                                         && role.offset() >= offset(role.master().get(), before)));
+    }
+
+    /** A master that was replaced still claims its slots until it hears of its successor. Then it becomes a replica that needs data. */
+    private static boolean hasReplacedMaster(Map<Integer, ServerRole> roles) {
+        BitSet claimed = new BitSet(HashSlot.COUNT);
+        int claimCount = 0;
+        for (ServerRole role : roles.values()) {
+            for (SlotRange range : role.claimedSlots()) {
+                claimed.set(range.from(), range.to() + 1);
+                claimCount += range.to() + 1 - range.from();
+            }
+        }
+        return claimCount > claimed.cardinality();
     }
 
     private long offset(String address, Map<Integer, ServerRole> roles) {

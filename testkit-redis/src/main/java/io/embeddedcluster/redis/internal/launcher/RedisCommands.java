@@ -58,6 +58,20 @@ final class RedisCommands {
                 words -> requests(words.get(0), words.get(1), List.of())
                         .answer(words.get(2))
                         .description());
+        commands.ask(
+                "moved <node> <command> <key> <target>",
+                4,
+                words -> requests(words.get(0), words.get(1), List.of())
+                        .key(words.get(2))
+                        .answerMovedTo(names.node(words.get(3)))
+                        .description());
+        commands.ask(
+                "freeze-topology <node>",
+                1,
+                words -> redis.faults()
+                        .on(names.node(words.get(0)))
+                        .freezeTopology()
+                        .description());
     }
 
     private String await(List<String> words) {

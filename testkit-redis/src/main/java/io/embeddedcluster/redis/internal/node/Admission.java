@@ -64,11 +64,7 @@ final class Admission {
             requirePassword(client, command.spec());
             Optional<String> redirection = cluster.flatMap(gate -> gate.refusal(client, request));
             if (redirection.isPresent()) {
-                if (request.get(0).isWord("exec")) {
-                    transactions.end(client);
-                } else {
-                    transaction.ifPresent(Transaction::spoil);
-                }
+                refused(client, request);
                 return redirection.map(Reply::error);
             }
             requireNoSubscription(client, command.spec());
@@ -80,6 +76,15 @@ final class Admission {
             }
             transaction.ifPresent(Transaction::spoil);
             return Optional.of(refusal.reply());
+        }
+    }
+
+    /** Applies the consequences of a refusal: a refused {@code EXEC} ends its transaction, and any other refused request spoils it. */
+    void refused(ClientState client, List<Bytes> request) {
+        if (request.get(0).isWord("exec")) {
+            transactions.end(client);
+        } else {
+            client.transaction().ifPresent(Transaction::spoil);
         }
     }
 

@@ -33,10 +33,14 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     /** While a command waits, the client can send this many bytes of further requests. */
     private static final int MOST_WAITING_BYTES = 1 << 20;
 
+    /** The replies to a pipeline leave together, in pieces of about this size. */
+    private static final int PIECE_BYTES = 16 << 10;
+
     private final Host host;
     private final RedisServer server;
     private final Stream stream;
     private final ClientState client;
+    private final FrozenTopology frozenTopology;
     private final RequestReader requests = new RequestReader();
     /** Handles the connection if the client is another server that copies the data of this one. */
     private @Nullable StreamHandler replica;
@@ -48,11 +52,15 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     private boolean isRunning;
 
-    ClientConnection(Host host, RedisServer server, Stream stream, ClientState client) {
+    /** The replies that leave when the loop has served all requests that have arrived. */
+    private @Nullable ReplyWriter unsent;
+
+    ClientConnection(Host host, RedisServer server, Stream stream, ClientState client, FrozenTopology frozenTopology) {
         this.host = host;
         this.server = server;
         this.stream = stream;
         this.client = client;
+        this.frozenTopology = frozenTopology;
         client.connect(this, host.clock().wallMillis());
         server.add(client);
     }
@@ -128,6 +136,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             end();
         } finally {
             isInLoop = false;
+            flush();
         }
     }
 
@@ -138,6 +147,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     private void serve(List<Bytes> request) {
         if (stream.isInternal() && request.get(0).isWord("psync")) {
+            flush();
             replica = server.copies().replication().attach(stream, request);
             return;
         }
@@ -152,7 +162,10 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     private void run(List<Bytes> request, Consumer<Reply> answer) {
         isRunning = true;
-        server.execute(client, request, answer);
+        server.execute(
+                client,
+                request,
+                frozenTopology.isActive() ? reply -> answer.accept(frozenTopology.replace(request, reply)) : answer);
         isRunning = false;
         heldMessages.forEach(this::write);
         heldMessages.clear();
@@ -189,17 +202,32 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     }
 
     private void write(Reply reply) {
-        ReplyWriter writer = new ReplyWriter(client.protocolVersion());
+        ReplyWriter writer = unsent == null ? new ReplyWriter(client.protocolVersion()) : unsent;
+        writer.setVersion(client.protocolVersion());
         reply.writeTo(writer);
-        stream.send(writer.toBuffer());
+        unsent = writer;
+        // A fault can end the node at the next request.
+        if (!isInLoop || writer.size() >= PIECE_BYTES || host.edge().rules() != null) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        ReplyWriter writer = unsent;
+        if (writer != null) {
+            unsent = null;
+            stream.send(writer.toBuffer());
+        }
     }
 
     private void end() {
+        flush();
         stream.close();
         server.forget(client);
     }
 
     private void reset() {
+        flush();
         stream.reset();
         server.forget(client);
     }
@@ -247,6 +275,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
         @Override
         public void answerWithError(String error) {
+            server.refused(client, request);
             answer(Reply.error(error));
         }
 

@@ -19,7 +19,6 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -90,10 +89,10 @@ final class ClusterPart implements LocalServer {
     /**
      * Checks whether a command can run on a node of a cluster.
      *
+     * @param name of the command, in lower case
      * @throws CommandException if not
      */
-    static void require(List<Bytes> request) {
-        String name = request.get(0).text().toLowerCase(Locale.ROOT);
+    static void require(String name, List<Bytes> request) {
         String refusal = REFUSED_COMMANDS.get(name);
         if (refusal != null) {
             throw new CommandException(refusal);

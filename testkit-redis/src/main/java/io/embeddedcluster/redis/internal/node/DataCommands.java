@@ -21,7 +21,6 @@ import io.embeddedcluster.redis.internal.command.SortCommands;
 import io.embeddedcluster.redis.internal.command.SortedSetCombineCommands;
 import io.embeddedcluster.redis.internal.command.SortedSetCommands;
 import io.embeddedcluster.redis.internal.command.SortedSetPopCommands;
-import io.embeddedcluster.redis.internal.command.StringCommands;
 import io.embeddedcluster.redis.internal.command.SubstringCommands;
 import io.embeddedcluster.redis.internal.command.stream.StreamCommands;
 import io.embeddedcluster.redis.internal.data.HashOrder;
@@ -33,16 +32,15 @@ final class DataCommands {
 
     private DataCommands() {}
 
-    /** Most tests use only keys and strings. The classes of all other commands take an eighth of the start of a JVM, so they wait. */
-    static void addTo(CommandTable commands, Host host, List<Keyspace> databases, boolean isCluster) {
-        HashOrder order = new HashOrder(host.random("order"));
+    /** Adds the commands for keys of any type. */
+    static void addForKeys(
+            CommandTable commands, Host host, List<Keyspace> databases, HashOrder order, boolean isCluster) {
         ExpiryCommands.addTo(commands);
         new KeyCommands(databases, host.random("keys"), order, isCluster).addTo(commands);
-        StringCommands.addTo(commands);
-        commands.addLater(() -> addOthers(commands, host, order, isCluster));
     }
 
-    private static void addOthers(CommandTable commands, Host host, HashOrder order, boolean isCluster) {
+    /** Adds the commands for values, except the plain commands for strings. */
+    static void addForValues(CommandTable commands, Host host, HashOrder order, boolean isCluster) {
         BitCommands.addTo(commands);
         BitFieldCommands.addTo(commands);
         CounterCommands.addTo(commands);

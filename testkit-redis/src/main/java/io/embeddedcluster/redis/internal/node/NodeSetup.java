@@ -15,17 +15,19 @@ import java.util.function.Function;
  * @param exit ends the node, for a reason that a real server would write into its log. Returns the exception that stops the present task
  * @param ledger remembers what all nodes promise to clients
  * @param seat the place of the node in its cluster; empty for a server without a cluster
+ * @param frozenTopology the old replies about the cluster that a fault makes the node give
  */
 public record NodeSetup(
         Settings settings,
         Directory directory,
         Function<String, ? extends Error> exit,
         WriteLedger ledger,
-        Optional<ClusterPlan.Seat> seat) {
+        Optional<ClusterPlan.Seat> seat,
+        FrozenTopology frozenTopology) {
 
     /** Makes the setup of a server without a cluster. */
     public NodeSetup(
             Settings settings, Directory directory, Function<String, ? extends Error> exit, WriteLedger ledger) {
-        this(settings, directory, exit, ledger, Optional.empty());
+        this(settings, directory, exit, ledger, Optional.empty(), new FrozenTopology());
     }
 }

@@ -7,19 +7,26 @@ import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Reply;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One run of a Redis server on its host. */
 public final class RedisNode implements NodeProgram {
 
     private final Host host;
     private final RedisServer server;
+    private final FrozenTopology frozenTopology;
     private long lastClientId;
 
     /** Makes a server that does not run yet. */
     public RedisNode(Host host, NodeSetup setup) {
         this.host = host;
         this.server = new RedisServer(host, setup);
+        this.frozenTopology = setup.frozenTopology();
     }
 
     @Override
@@ -30,8 +37,8 @@ public final class RedisNode implements NodeProgram {
 
     private StreamHandler accept(Stream stream) {
         String peer = stream.peer();
-        return new ClientConnection(
-                host, server, stream, new ClientState(++lastClientId, peer.substring(peer.indexOf(' ') + 1)));
+        ClientState client = new ClientState(++lastClientId, peer.substring(peer.indexOf(' ') + 1));
+        return new ClientConnection(host, server, stream, client, frozenTopology);
     }
 
     RedisServer server() {
@@ -55,6 +62,16 @@ public final class RedisNode implements NodeProgram {
      */
     public Optional<SlotOwner> ownerOf(int slot, String ownAddress) {
         return server.ownerOf(slot, ownAddress);
+    }
+
+    /** {@return what this member of a cluster tells clients about the cluster at present} */
+    public FrozenTopology.Picture picture() {
+        Map<String, Reply> replies = new TreeMap<>();
+        for (String subcommand : FrozenTopology.SUBCOMMANDS) {
+            List<Bytes> request = List.of(Bytes.of("cluster"), Bytes.of(subcommand));
+            replies.put(subcommand, server.runInside(new ClientState(0, ""), request));
+        }
+        return new FrozenTopology.Picture(replies);
     }
 
     /** {@return the answers for a check} */

@@ -23,6 +23,7 @@ import io.embeddedcluster.redis.internal.command.KeyspaceEvents;
 import io.embeddedcluster.redis.internal.command.PubSubCommands;
 import io.embeddedcluster.redis.internal.command.ServerCommands;
 import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.command.StringCommands;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.command.Tracking;
 import io.embeddedcluster.redis.internal.command.TrackingCommands;
@@ -30,6 +31,7 @@ import io.embeddedcluster.redis.internal.command.TransactionCommands;
 import io.embeddedcluster.redis.internal.command.WatchedKeys;
 import io.embeddedcluster.redis.internal.command.script.ScriptCommands;
 import io.embeddedcluster.redis.internal.command.script.ScriptServer;
+import io.embeddedcluster.redis.internal.data.HashOrder;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.KeyspaceListener;
 import io.embeddedcluster.redis.internal.effect.Effect;
@@ -94,25 +96,46 @@ final class RedisServer {
                                 commands, databases.get(0), subscriptions, copies, this::repeat, pause)));
         admission = new Admission(
                 commands, authentication, subscriptions, transactions, copies, cluster.map(ClusterPart::gate));
-        DataCommands.addTo(commands, host, databases, cluster.isPresent());
-        addSessionCommands(setup);
-        transactions.addTo(commands);
+        addCommands(setup, transactions);
     }
 
-    private void addSessionCommands(NodeSetup setup) {
-        Settings settings = setup.settings();
-        Information information = ServerInformation.of(host, settings, clients, databases, copies);
+    /**
+     * Each command costs a new JVM a class, and each server some time at its start. So the table gets a group when a request first needs it. The
+     * first groups are those with which clients begin.
+     */
+    private void addCommands(NodeSetup setup, TransactionCommands transactions) {
+        HashOrder order = new HashOrder(host.random("order"));
+        long startMillis = host.clock().wallMillis();
+        commands.addLater(() -> StringCommands.addTo(commands));
+        commands.addLater(this::addClientCommands);
+        commands.addLater(() -> new ClusterCommands(this::clusterMember).addTo(commands));
+        commands.addLater(() -> addConnectionCommands(setup.settings(), startMillis));
+        commands.addLater(() -> DataCommands.addForKeys(commands, host, databases, order, cluster.isPresent()));
+        commands.addLater(() -> addServerCommands(setup, transactions));
+        commands.addLater(() -> DataCommands.addForValues(commands, host, order, cluster.isPresent()));
+    }
+
+    private void addClientCommands() {
         ClientList list = new ClientList(
                 subscriptions, tracking, client -> waiters.of(client).isPresent() || pause.isWaiting(client));
         new ClientCommands(clients, list, this::unblock).addTo(commands);
+    }
+
+    private void addConnectionCommands(Settings settings, long startMillis) {
+        new ConnectionCommands(DATABASES, authentication, subscriptions, this::forgetSession).addTo(commands);
+        new HelloCommand(authentication, cluster.isPresent(), copies.replication()::isReplica).addTo(commands);
+        Information information = ServerInformation.of(host, settings, startMillis, clients, databases, copies);
+        new ServerCommands(databases, information).addTo(commands);
+    }
+
+    private void addServerCommands(NodeSetup setup, TransactionCommands transactions) {
+        Settings settings = setup.settings();
+        transactions.addTo(commands);
         new ClusterAdminCommands(this::clusterMember).addTo(commands);
-        new ClusterCommands(this::clusterMember).addTo(commands);
         new CommandCommands(commands).addTo(commands);
         new ConfigCommands(settings).addTo(commands);
-        new ConnectionCommands(DATABASES, authentication, subscriptions, this::forgetSession).addTo(commands);
         DiagnosticCommands.addTo(commands);
         new FailoverCommand(copies.replication(), pause::pauseWrites).addTo(commands);
-        new HelloCommand(authentication, cluster.isPresent(), copies.replication()::isReplica).addTo(commands);
         new MigrateCommand(host, setup.directory(), pause, cluster.isPresent(), this::deleteMoved).addTo(commands);
         new PauseCommands(pause, host.timers()).addTo(commands);
         new PersistenceCommands(copies.file()).addTo(commands);
@@ -122,7 +145,6 @@ final class RedisServer {
         ScriptCommands scripts = new ScriptCommands(settings, commands, new ScriptAccess(), host.clock()::wallMillis);
         scripts.addTo(commands);
         host.whenOver(scripts::close);
-        new ServerCommands(databases, information).addTo(commands);
         new TrackingCommands(clients, tracking).addTo(commands);
     }
 
@@ -147,7 +169,9 @@ final class RedisServer {
 
     private void setTime() {
         long now = host.clock().wallMillis();
-        databases.forEach(database -> database.setTime(now));
+        for (Keyspace database : databases) {
+            database.setTime(now);
+        }
     }
 
     /**
@@ -198,6 +222,11 @@ final class RedisServer {
         } else {
             copies.whenVisible(() -> answer.accept(reply));
         }
+    }
+
+    /** A fault has answered a request with an error. */
+    void refused(ClientState client, List<Bytes> request) {
+        admission.refused(client, request);
     }
 
     /** Remembers a write until the client gets the reply. A transaction has no keys, so its first effect names the key. */
@@ -272,36 +301,37 @@ final class RedisServer {
         int database = call.client().database();
         call.keys().setTouching(call.client().isTouching());
         try {
+            Entry command = commands.find(request);
             if (cluster.isPresent()) {
-                ClusterPart.require(request);
+                ClusterPart.require(command.spec().name(), request);
             }
-            Reply reply = commands.find(request).command().run(call);
-            leaveEffects(database, call);
+            Reply reply = command.command().run(call);
+            leaveEffects(database, command, call);
             return reply;
         } catch (CommandException refusal) {
             return refusal.reply();
         }
     }
 
-    private void leaveEffects(int database, Call call) {
+    private void leaveEffects(int database, Entry command, Call call) {
         effects.add(database, call);
-        CommandTable.Entry command = commands.find(call.argumentsFrom(0));
         events.publish(command.spec().name(), call);
         tracking.ended(command, call);
     }
 
     /** Runs one request of a transaction. It never waits. */
-    private Reply runInside(ClientState client, List<Bytes> request) {
+    Reply runInside(ClientState client, List<Bytes> request) {
         return run(new Call(request, client, databases.get(client.database())), request);
     }
 
     private void await(Call call, Call.Wait need, Consumer<Reply> answer) {
         int database = call.client().database();
+        Entry command = commands.find(call.argumentsFrom(0));
         Waiter waiter = new Waiter(call, need, reply -> {
             if (!(reply instanceof Reply.Failure)) {
-                leaveEffects(database, call);
+                leaveEffects(database, command, call);
             }
-            effects.endGroup().ifPresent(effect -> noteWrite(call, commands.find(call.argumentsFrom(0)), effect));
+            effects.endGroup().ifPresent(effect -> noteWrite(call, command, effect));
             // The next request of a served client runs after all waiting clients had their turn.
             host.execute(() -> copies.whenVisible(() -> answer.accept(reply)));
         });

@@ -20,14 +20,21 @@ final class ServerInformation {
     private final boolean isCluster;
     private final long startMillis;
 
-    private ServerInformation(Host host, Settings settings) {
+    private ServerInformation(Host host, Settings settings, long startMillis) {
         this.host = host;
         this.isCluster = settings.isOn("cluster-enabled");
-        this.startMillis = host.clock().wallMillis();
+        this.startMillis = startMillis;
     }
 
-    static Information of(Host host, Settings settings, Clients clients, List<Keyspace> databases, DataCopies copies) {
-        ServerInformation server = new ServerInformation(host, settings);
+    /** @param startMillis when the server started, in milliseconds since 1970 */
+    static Information of(
+            Host host,
+            Settings settings,
+            long startMillis,
+            Clients clients,
+            List<Keyspace> databases,
+            DataCopies copies) {
+        ServerInformation server = new ServerInformation(host, settings, startMillis);
         Information information = new Information();
         information.add("Server", server::describe);
         information.add(

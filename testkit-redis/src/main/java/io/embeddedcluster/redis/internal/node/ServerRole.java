@@ -14,15 +14,24 @@ import java.util.Optional;
  * @param offset how much of the stream of changes the server has written or received, in bytes
  * @param isOk whether the server would serve its keys; false while its cluster is down
  * @param slots whose keys the server writes for clients; without a cluster, a master has all slots
+ * @param claimedSlots that the server owns in its own opinion, also while its cluster is down; empty without a cluster
  */
-public record ServerRole(Optional<String> master, boolean hasData, long offset, boolean isOk, List<SlotRange> slots) {
+public record ServerRole(
+        Optional<String> master,
+        boolean hasData,
+        long offset,
+        boolean isOk,
+        List<SlotRange> slots,
+        List<SlotRange> claimedSlots) {
 
     /** {@return the present role of a server, which can be a member of a cluster} */
     static ServerRole of(Replication replication, Optional<ClusterMember> member) {
         boolean isOk = member.stream().allMatch(ClusterMember::isOk);
-        List<SlotRange> slots = replication.isReplica() || !isOk
-                ? List.of()
-                : member.map(node -> node.table().myself().ranges()).orElse(List.of(SlotRange.ALL));
-        return new ServerRole(replication.masterAddress(), !replication.isStale(), replication.offset(), isOk, slots);
+        List<SlotRange> claimed =
+                member.map(node -> node.table().myself().ranges()).orElse(List.of());
+        List<SlotRange> own = member.isPresent() ? claimed : List.of(SlotRange.ALL);
+        List<SlotRange> served = replication.isReplica() || !isOk ? List.of() : own;
+        return new ServerRole(
+                replication.masterAddress(), !replication.isStale(), replication.offset(), isOk, served, claimed);
     }
 }

@@ -31,7 +31,7 @@ final class Waiters {
     /** A key has changed. Its clients try again in {@link #serve}. */
     void changed(int database, Bytes key) {
         Place place = new Place(database, key);
-        if (byKey.containsKey(place)) {
+        if (!byKey.isEmpty() && byKey.containsKey(place)) {
             changed.add(place);
         }
     }

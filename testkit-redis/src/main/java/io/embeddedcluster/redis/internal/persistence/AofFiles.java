@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.host.DiskFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AofFiles {
 
+    private static final int NUMBER_DIGITS = 9;
     private static final String FOLDER = "appendonlydir/";
     private static final String BASE = FOLDER + "base.";
     private static final String INCREMENT = FOLDER + "incr.";
@@ -98,7 +98,8 @@ final class AofFiles {
     }
 
     private static String name(String prefix, int number) {
-        return prefix + String.format(Locale.ROOT, "%09d", number);
+        String digits = Long.toString(number); // the first String.format costs a new JVM much time
+        return prefix + "0".repeat(Math.max(0, NUMBER_DIGITS - digits.length())) + digits;
     }
 
     private static int number(String name) {
