@@ -14,6 +14,9 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- The stable lines. CI repeats the tests with the newest versions. -->
+    <jedis.version>7.5.3</jedis.version>
+    <lettuce.version>6.8.1.RELEASE</lettuce.version>
     <standalone.jar>testkit-redis-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.redis.internal.launcher.Main</standalone.main>
     <!-- Simulated servers run scripts, with values in a thousand levels, on the thread of the test. -->
@@ -40,13 +43,13 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>7.5.3</version>
+      <version>${jedis.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-      <version>6.8.1.RELEASE</version>
+      <version>${lettuce.version}</version>
       <optional>true</optional>
     </dependency>
 

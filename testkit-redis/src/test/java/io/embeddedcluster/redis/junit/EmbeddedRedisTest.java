@@ -2,17 +2,19 @@ package io.embeddedcluster.redis.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.RedisCluster;
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.StatefulRedisConnection;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.JedisPooled;
+import org.junit.platform.commons.support.ReflectionSupport;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-@SuppressWarnings("deprecation") // Many applications still use the older classes of Jedis.
 @EmbeddedRedis(cluster = false, seed = 4711)
 class EmbeddedRedisTest {
 
@@ -20,7 +22,7 @@ class EmbeddedRedisTest {
     private RedisCluster field;
 
     @Test
-    void clientsOfTheProjectAreInjected(RedisCluster redis, JedisPooled jedis, RedisClient lettuce) {
+    void clientsOfTheProjectAreInjected(RedisCluster redis, RedisClient jedis, io.lettuce.core.RedisClient lettuce) {
         assertThat(redis).isSameAs(field);
         assertThat(redis.seed()).isEqualTo(4711);
         jedis.set("cart", "coat");
@@ -29,8 +31,22 @@ class EmbeddedRedisTest {
         }
     }
 
+    /** Jedis 8 does not have this class, so the test cannot name it. */
     @Test
-    void replyIsLostAfterTheCommandHasRun(RedisCluster redis, JedisPooled client) {
+    void olderPooledClientIsInjected(RedisCluster redis) throws Exception {
+        Optional<Class<?>> type = ReflectionSupport.tryToLoadClass("redis.clients.jedis.JedisPooled")
+                .toOptional();
+        assumeTrue(type.isPresent(), "needs Jedis 7 or older");
+
+        try (UnifiedJedis client =
+                (UnifiedJedis) RedisClients.provide(redis, type.get()).value()) {
+            assertThat(client).isInstanceOf(type.get());
+            assertThat(client.set("scarf", "green")).isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void replyIsLostAfterTheCommandHasRun(RedisCluster redis, RedisClient client) {
         Fault fault = redis.faults()
                 .on(redis.nodes().get(0))
                 .command("SET")
@@ -44,7 +60,7 @@ class EmbeddedRedisTest {
     }
 
     @Test
-    void commandIsAnsweredWithAnError(RedisCluster redis, JedisPooled client) {
+    void commandIsAnsweredWithAnError(RedisCluster redis, RedisClient client) {
         redis.faults()
                 .on(redis.nodes().get(0))
                 .command("get")

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.check.CheckResult;
-import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.LossCause;
 import io.embeddedcluster.redis.LostWrite;
@@ -16,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,22 +51,12 @@ class LostWritesTest {
     @Test
     void masterThatIsCutOffLosesItsWrites() throws IOException {
         try (RedisEngine engine = cluster();
-                EngineHandle handle = handle(engine);
-                RawClient client = new RawClient(address(engine, 1))) {
-            client.ask(command("SET b before"));
-            assertThat(client.ask(command("WAIT 1 5000"))).isEqualTo(":1\r\n");
-            int acknowledged = 0;
-
-            Fault split = handle.faults().isolate(handle.nodes().get(0));
-            while (client.ask(command("SET b " + acknowledged)).equals("+OK\r\n")) {
-                acknowledged++;
-            }
-            awaitRole(address(engine, 4), "master");
-            split.close();
-            awaitRole(address(engine, 1), "slave");
-
-            assertThat(acknowledged).isPositive();
-            assertThat(ask(address(engine, 4), "GET b")).isEqualTo("$6\r\nbefore\r\n");
+                EngineHandle handle = handle(engine)) {
+            int acknowledged = loseInSplit(
+                    address(engine, 1),
+                    address(engine, 4),
+                    () -> handle.faults().isolate(handle.nodes().get(0)),
+                    handle.faults()::heal);
             CheckResult result = handle.check();
             assertThat(engine.lostWrites()).hasSize(acknowledged).allSatisfy(lost -> {
                 assertThat(lost.node()).isEqualTo("redis-1");
@@ -81,6 +71,44 @@ class LostWritesTest {
                     .filteredOn(entry -> entry.kind().equals("lost-write"))
                     .hasSize(acknowledged);
         }
+    }
+
+    @Test
+    @Tag("redis-server")
+    void realMasterThatIsCutOffLosesTheSameWrites() throws IOException {
+        try (RealCluster real = new RealCluster()) {
+            loseInSplit(real.address(1), real.address(4), real::isolateFirst, real::heal);
+        }
+    }
+
+    /** The write before the split stays, and all writes during the split are lost. Returns how many of them the master has acknowledged. */
+    private static int loseInSplit(InetSocketAddress master, InetSocketAddress replica, Split split, Runnable heal)
+            throws IOException {
+        try (RawClient client = new RawClient(master)) {
+            client.ask(command("SET b before"));
+            assertThat(client.ask(command("WAIT 1 5000"))).isEqualTo(":1\r\n");
+            split.begin();
+            int acknowledged = 0;
+            String reply = client.ask(command("SET b during"));
+            for (; reply.equals("+OK\r\n"); reply = client.ask(command("SET b " + acknowledged))) {
+                acknowledged++;
+            }
+            assertThat(reply).isEqualTo("-CLUSTERDOWN The cluster is down\r\n");
+            awaitRole(replica, "master");
+            heal.run();
+            awaitRole(master, "slave");
+
+            assertThat(acknowledged).isPositive();
+            assertThat(ask(replica, "GET b")).isEqualTo("$6\r\nbefore\r\n");
+            client.ask(command("READONLY"));
+            await().atMost(PATIENCE).until(() -> ask(master, "CLUSTER INFO").contains("cluster_state:ok"));
+            assertThat(client.ask(command("GET b"))).isEqualTo("$6\r\nbefore\r\n");
+            return acknowledged;
+        }
+    }
+
+    private interface Split {
+        void begin() throws IOException;
     }
 
     private static void awaitRole(InetSocketAddress server, String role) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-/** Real Redis servers: three masters, and a replica of the first one. Node 1 is the first master, and node 4 is the replica. */
+/** Real Redis servers: three masters, and a replica of the first one. Node 1 is the first master, and node 4 is the replica. The nodes reach each other through relays. */
 final class RealCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -26,6 +26,9 @@ final class RealCluster implements AutoCloseable {
     private final Path folder;
     private final List<Process> processes = new ArrayList<>();
     private final List<InetSocketAddress> addresses = new ArrayList<>();
+    private final NodeRelays relays = new NodeRelays();
+    private final List<Integer> busPorts = new ArrayList<>();
+    private int firstAnnouncedPort;
 
     RealCluster() throws IOException {
         folder = Files.createTempDirectory("redis-cluster");
@@ -42,6 +45,9 @@ final class RealCluster implements AutoCloseable {
 
     private void start(int node) throws IOException {
         int port = freePort();
+        int announcedPort = node == 1 ? relays.to(port, true) : port;
+        firstAnnouncedPort = node == 1 ? announcedPort : firstAnnouncedPort;
+        busPorts.add(relays.to(port + BUS_PORT_DISTANCE, node == 1));
         processes.add(new ProcessBuilder(
                         "redis-server",
                         "--port",
@@ -56,6 +62,12 @@ final class RealCluster implements AutoCloseable {
                         folder.resolve("nodes-" + node).toString(),
                         "--cluster-node-timeout",
                         "500",
+                        "--cluster-announce-port",
+                        Integer.toString(announcedPort),
+                        "--cluster-announce-bus-port",
+                        Integer.toString(busPorts.get(node - 1)),
+                        "--repl-diskless-sync-delay",
+                        "0",
                         "--dir",
                         folder.toString())
                 .redirectErrorStream(true)
@@ -90,7 +102,7 @@ final class RealCluster implements AutoCloseable {
             ask(node, "CLUSTER SET-CONFIG-EPOCH " + node);
         }
         for (int node = 2; node <= addresses.size(); node++) {
-            ask(node, "CLUSTER MEET 127.0.0.1 " + addresses.get(0).getPort());
+            ask(node, "CLUSTER MEET 127.0.0.1 " + firstAnnouncedPort + " " + busPorts.get(0));
         }
         for (int node = 1; node <= addresses.size(); node++) {
             int each = node;
@@ -114,6 +126,15 @@ final class RealCluster implements AutoCloseable {
         }
     }
 
+    /** Cuts node 1 off from the other nodes, but not from clients. */
+    void isolateFirst() throws IOException {
+        relays.isolate(ask(1, "CLUSTER MYID").split("\r\n", -1)[1]);
+    }
+
+    void heal() {
+        relays.heal();
+    }
+
     /** Stops or continues a node, as {@code kill} does with this signal. */
     void signal(int node, String signal) {
         try {
@@ -132,6 +153,7 @@ final class RealCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         processes.forEach(process -> process.destroyForcibly().onExit().join());
+        relays.close();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {
                 Files.delete(file);

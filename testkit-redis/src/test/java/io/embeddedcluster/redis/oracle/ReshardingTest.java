@@ -2,10 +2,14 @@ package io.embeddedcluster.redis.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.redis.Outages;
+import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +77,50 @@ class ReshardingTest {
                 .contains("Moving " + SLOTS + " slots from")
                 .doesNotContain("ERR");
         checkSlotsAndKeys();
+    }
+
+    @Test
+    void slotsMoveAfterAKillARestartAndASplit() {
+        try (RedisCluster redis = Outages.cluster()) {
+            Outages.cause(redis, stage -> {
+                String report =
+                        cli("--cluster", "check", redis.masterOf(Outages.KEY).address());
+                assertThat(report).as(stage).contains("[OK] All 16384 slots covered.");
+            });
+            ClusterNode source = redis.masterOf(KEYS.get(0));
+            ClusterNode target =
+                    redis.masterOf(Outages.KEY).equals(source) ? redis.masterOf("a") : redis.masterOf(Outages.KEY);
+            try (RedisClusterClient other = RedisClusterClient.create(HostAndPort.from(source.address()))) {
+                KEYS.forEach(key -> other.set(key, key));
+
+                assertThat(cli(
+                                "--cluster",
+                                "reshard",
+                                source.address(),
+                                "--cluster-from",
+                                idOf(source),
+                                "--cluster-to",
+                                idOf(target),
+                                "--cluster-slots",
+                                Integer.toString(SLOTS),
+                                "--cluster-yes"))
+                        .doesNotContain("ERR");
+
+                assertThat(KEYS).allMatch(key -> redis.masterOf(key).equals(target) && key.equals(other.get(key)));
+            }
+        }
+    }
+
+    private static String idOf(ClusterNode node) {
+        return cli("-u", "redis://" + node.address(), "CLUSTER", "MYID").strip();
+    }
+
+    private static String cli(String... arguments) {
+        try {
+            return ClusterTest.redisCli(arguments);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** {@return the ids of the masters, of which the first has the first slots} */

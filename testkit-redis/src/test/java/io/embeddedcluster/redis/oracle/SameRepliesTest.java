@@ -11,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +48,7 @@ class SameRepliesTest {
     @TestFactory
     Stream<DynamicTest> cases() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
+        Map<String, String> replies = new HashMap<>();
         try (Stream<Path> files = Files.list(CASES)) {
             for (Path file : files.sorted().toList()) {
                 for (String lines : Files.readString(file).split("\n\\s*\n", -1)) {
@@ -54,27 +57,43 @@ class SameRepliesTest {
                             .toList();
                     if (!commands.isEmpty()) {
                         tests.add(DynamicTest.dynamicTest(
-                                file.getFileName() + ": " + commands.get(0), () -> compare(real, ours, commands)));
+                                file.getFileName() + ": " + commands.get(0),
+                                () -> replies.putAll(compare(real, ours, commands))));
                     }
                 }
             }
         }
+        tests.add(DynamicTest.dynamicTest("enough commands and errors were compared", () -> assertEnough(replies)));
         return tests.stream();
     }
 
-    /** Sends commands to both servers, after a FLUSHALL. */
-    static void compare(RealRedis real, RedisCluster ours, List<String> commands) throws Exception {
+    private static void assertEnough(Map<String, String> replies) {
+        long errorCount =
+                replies.values().stream().filter(reply -> reply.startsWith("-")).count();
+        System.out.println(
+                replies.size() + " different commands got the same bytes, " + errorCount + " of them an error");
+        assertThat(replies).hasSizeGreaterThanOrEqualTo(400);
+        assertThat(errorCount).isGreaterThanOrEqualTo(150);
+    }
+
+    /** Sends commands to both servers, after a FLUSHALL. Returns the replies that were the same bytes, by command. */
+    static Map<String, String> compare(RealRedis real, RedisCluster ours, List<String> commands) throws Exception {
         String[] address = ours.nodes().get(0).address().split(":", 2);
         try (RawClient atReal = new RawClient(real.address());
                 RawClient atOurs = new RawClient(new InetSocketAddress(address[0], Integer.parseInt(address[1])))) {
             List<String> sent = new ArrayList<>();
+            Map<String, String> same = new HashMap<>();
             for (String command :
                     Stream.concat(Stream.of("FLUSHALL"), commands.stream()).toList()) {
                 sent.add(command);
                 boolean isUnordered = command.startsWith("~");
                 List<Bytes> request = parse(isUnordered ? command.substring(1) : command);
                 String reply = atOurs.ask(request);
-                String expected = Scores.inShortForm(atReal.ask(request), reply);
+                String realReply = atReal.ask(request);
+                String expected = Scores.inShortForm(realReply, reply);
+                if (reply.equals(realReply)) {
+                    same.put(command, reply);
+                }
                 if (isUnordered) {
                     assertThat(reply.lines())
                             .as(() -> String.join("\n", sent))
@@ -84,6 +103,7 @@ class SameRepliesTest {
                     assertThat(reply).as(() -> String.join("\n", sent)).isEqualTo(expected);
                 }
             }
+            return same;
         }
     }
 

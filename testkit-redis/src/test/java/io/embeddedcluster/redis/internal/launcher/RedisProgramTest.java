@@ -61,6 +61,8 @@ class RedisProgramTest {
         String replica = ask("replicas " + master);
         assertThat(ask("answer " + master + " GET LOADING Redis is loading the dataset in memory"))
                 .startsWith("ok ");
+        assertThat(ask("moved " + master + " GET b redis-2")).startsWith("ok answer MOVED 3300 127.0.0.1:");
+        assertThat(ask("freeze-topology redis-2")).isEqualTo("ok frozen topology at [redis-2]");
         assertThat(ask("heal")).startsWith("ok");
         assertThat(ask("drop-response " + master + " SET once key=other")).startsWith("ok ");
         String address = nodes.substring("redis.nodes=".length()).split(",", -1)[1];
