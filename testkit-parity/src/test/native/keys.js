@@ -1,4 +1,4 @@
-// ioredis at work on a cluster: commands in many slots, a transaction, messages, and a queue. Then a master dies and comes back.
+// ioredis at work on a cluster: commands in many slots, a transaction, messages, and a queue. Then a master dies and comes back, and a split replaces its successor.
 //
 // Speaks with the test over standard input and output, one line at a time; ends with status 0 if everything works.
 
@@ -69,6 +69,10 @@ async function main() {
   assert.strictEqual(await say('start it again'), 'started')
   for (const key of KEYS) {
     assert.strictEqual(await untilDone(() => client.get(key)), 'paid')
+  }
+  assert.strictEqual(await say('cut off the master of cart:1 for a while'), 'healed')
+  for (const key of KEYS) {
+    assert.strictEqual(await untilDone(() => client.getset(key, 'sent')), 'paid')
   }
   client.disconnect()
   console.log('done')

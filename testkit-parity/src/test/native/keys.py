@@ -1,4 +1,5 @@
-"""redis-py at work on a cluster: commands in many slots, a pipeline, a lock, and a queue. Then a master dies and comes back.
+"""redis-py at work on a cluster: commands in many slots, a pipeline, a lock, and a queue.
+Then a master dies and comes back, and a split replaces its successor.
 
 Speaks with the test over standard input and output, one line at a time; ends with status 0 if everything works.
 """
@@ -90,6 +91,9 @@ def main(addresses):
     assert say("start it again") == "started"
     for key in KEYS:
         assert patient.do("GET", key) == "paid"
+    assert say("cut off the master of cart:1 for a while") == "healed"
+    for key in KEYS:
+        assert patient.do("GETSET", key, "sent") == "paid"
     print("done", flush=True)
 
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.toxiproxy.InJvmToxiproxy;
 import java.io.BufferedReader;
@@ -74,7 +75,7 @@ final class ForeignProgram {
         }
     }
 
-    /** Runs the program with a Redis cluster. One master dies and starts again when the program asks for it. */
+    /** Runs the program with a Redis cluster. When the program asks for it, one master dies and starts again, and a split replaces its successor. */
     static void assertHoldsWhenTheMasterDies(List<String> command) throws Exception {
         try (RedisCluster cluster =
                 RedisCluster.builder().masters(3).replicasPerMaster(1).start()) {
@@ -88,9 +89,24 @@ final class ForeignProgram {
                 master.start();
                 cluster.await().isFullyReplicated();
                 process.outputWriter().append("started\n").flush();
+                awaitLine(out, "cut off the master of cart:1 for a while");
+                replaceMasterInASplit(cluster);
+                process.outputWriter().append("healed\n").flush();
             });
             cluster.check();
         }
+    }
+
+    /** Cuts the master of {@code cart:1} off until its replica has replaced it. */
+    static void replaceMasterInASplit(RedisCluster cluster) {
+        cluster.await().isFullyReplicated();
+        ClusterNode master = cluster.masterOf("cart:1");
+        try (Fault split = cluster.faults().isolate(master)) {
+            cluster.await().masterOf("cart:1").isNot(master);
+            assertThat(split.timesFired()).isPositive();
+        }
+        cluster.await().isFullyReplicated();
+        cluster.await().isServed();
     }
 
     /** Runs the program with a Toxiproxy server that has no proxies yet. */

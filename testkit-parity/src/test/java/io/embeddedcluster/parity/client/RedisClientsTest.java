@@ -24,7 +24,7 @@ class RedisClientsTest {
             "NODE_PATH=" + Path.of("target", "node", "node_modules").toAbsolutePath();
 
     @Test
-    void redisPyGoesOnWhenAMasterDies() throws Exception {
+    void redisPyGoesOnThroughKillRestartAndSplit() throws Exception {
         assumeTrue(
                 ForeignProgram.succeeds(PYTHON, "-c", "import redis.cluster"),
                 "needs the Debian package python3-redis, and its " + PYTHON);
@@ -32,7 +32,7 @@ class RedisClientsTest {
     }
 
     @Test
-    void ioredisGoesOnWhenAMasterDies() throws Exception {
+    void ioredisGoesOnThroughKillRestartAndSplit() throws Exception {
         assumeTrue(
                 ForeignProgram.succeeds("env", MODULES, "node", "-e", "require('ioredis')"),
                 "needs Node.js, and ioredis in " + MODULES);
@@ -40,7 +40,7 @@ class RedisClientsTest {
     }
 
     @Test
-    void redisBenchmarkRunsBeforeAndAfterAFailover() throws Exception {
+    void redisBenchmarkRunsAfterKillRestartAndSplit() throws Exception {
         assumeTrue(ForeignProgram.succeeds("redis-benchmark", "--version"), "needs the Debian package redis-tools");
         try (RedisCluster cluster =
                 RedisCluster.builder().masters(3).replicasPerMaster(1).start()) {
@@ -52,6 +52,8 @@ class RedisClientsTest {
             master.start();
             cluster.await().isFullyReplicated();
             benchmark(master);
+            ForeignProgram.replaceMasterInASplit(cluster);
+            benchmark(cluster.masterOf("cart:1"));
             cluster.check();
         }
     }
