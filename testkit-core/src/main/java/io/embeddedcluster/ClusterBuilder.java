@@ -3,7 +3,9 @@ package io.embeddedcluster;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ public final class ClusterBuilder {
     private String kafkaVersion = "";
     private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
     private final Map<String, String> users = new LinkedHashMap<>();
+    private final Map<String, List<String>> acls = new LinkedHashMap<>();
     private long seed;
     private long defaultSeed;
     private int brokerPortBase;
@@ -126,6 +129,18 @@ public final class ClusterBuilder {
         if (users.putIfAbsent(name, password) != null) {
             throw new IllegalArgumentException("user " + name + " is named twice (expected: each user once)");
         }
+        return this;
+    }
+
+    /**
+     * Gives a {@linkplain #user user} a right. If any user has an ACL, the brokers check the rights of all clients, and a user without ACLs
+     * may do nothing. The broker config {@code super.users} names users that may do everything.
+     *
+     * @param acl for example {@code read topic orders}; {@link Users#grant} describes the form, and {@link #start()} checks it
+     */
+    public ClusterBuilder acl(String user, String acl) {
+        acls.computeIfAbsent(user, name -> new ArrayList<>())
+                .add(String.valueOf(acl)); // null is refused as any other wrong text
         return this;
     }
 
@@ -265,7 +280,7 @@ public final class ClusterBuilder {
                 brokerConfig,
                 quorumConfig,
                 kafkaVersion,
-                new ClientAccess(security.name(), users),
+                new ClientAccess(security.name(), users, acls),
                 seed != 0 ? seed : defaultSeed,
                 brokerPortBase,
                 quorumPortBase);

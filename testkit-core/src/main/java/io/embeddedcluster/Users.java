@@ -2,23 +2,26 @@ package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The users as which clients log in to the brokers.
+ * The users as which clients log in to the brokers, and their rights.
  *
- * <p>A change counts for later logins. As with real brokers, a client that has logged in stays connected, unless {@code
- * connections.max.reauth.ms} makes it log in again.
+ * <p>A change of a user or password counts for later logins. As with real brokers, a client that has logged in stays connected, unless
+ * {@code connections.max.reauth.ms} makes it log in again. A change of rights counts for the next request.
  */
 public final class Users {
 
     private final Cluster cluster;
     private final ClientUsers users;
+    private final KafkaEngine engine;
 
-    private Users(Cluster cluster, ClientUsers users) {
+    private Users(Cluster cluster, ClientUsers users, KafkaEngine engine) {
         this.cluster = cluster;
         this.users = users;
+        this.engine = engine;
     }
 
     static Users of(Cluster cluster, KafkaEngine engine) {
@@ -26,7 +29,8 @@ public final class Users {
                 cluster,
                 engine.users()
                         .orElseThrow(() -> new IllegalStateException(
-                                "the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL)")));
+                                "the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL)")),
+                engine);
     }
 
     Map<String, String> clientSettings(String name) {
@@ -63,7 +67,7 @@ public final class Users {
     }
 
     /**
-     * Removes a user.
+     * Removes a user. As in Kafka, its ACLs stay.
      *
      * @throws IllegalArgumentException if there is no such user
      */
@@ -71,6 +75,55 @@ public final class Users {
         requireKnown(name);
         users.remove(name);
         cluster.record("user-removed", "user=" + name);
+    }
+
+    /**
+     * Adds an ACL, and returns when the brokers obey it. A broker that is paused or cut off from the quorum learns of it later.
+     *
+     * <pre>
+     * read topic orders                  one operation on one topic
+     * read,write topic orders-*          two operations on all topics with this prefix
+     * all group *                        all operations on all groups
+     * write transactional-id payments
+     * describe-configs cluster
+     * deny read topic secrets from 127.0.0.1
+     * </pre>
+     *
+     * @throws IllegalArgumentException if there is no such user, or if the text has another form
+     * @throws IllegalStateException if the brokers check no rights, or if no broker reaches the quorum in time
+     */
+    public void grant(String name, String acl) {
+        requireKnown(name);
+        userAcls().grant(name, acl);
+    }
+
+    /**
+     * Deletes an ACL, and returns when the brokers no longer obey it. Other ACLs may still give the same right.
+     *
+     * @param acl as for {@link #grant}
+     * @throws IllegalArgumentException if the user does not have this ACL
+     * @throws IllegalStateException if the brokers check no rights, or if no broker reaches the quorum in time
+     */
+    public void revoke(String name, String acl) {
+        userAcls().revoke(name, acl);
+    }
+
+    /**
+     * Returns the ACLs of a user, sorted, one for each operation. The list includes ACLs that clients have created.
+     *
+     * @throws IllegalArgumentException if there is no such user
+     * @throws IllegalStateException if the brokers check no rights, or if no broker reaches the quorum in time
+     */
+    public List<String> acls(String name) {
+        requireKnown(name);
+        return userAcls().of(name);
+    }
+
+    private UserAcls userAcls() {
+        return engine.acls()
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "the brokers check no rights (expected: a user with ACLs at the start, or the broker config authorizer.class.name)"));
     }
 
     private void requireKnown(String name) {

@@ -42,6 +42,7 @@ final class ArchitectureLayers {
             ".internal.kafka.handler.transactions",
             ".internal.kafka.server",
             ".internal.kafka.login",
+            ".internal.kafka.acl",
             ".internal.kafka.controller",
             ".internal.kafka.coordinator.group",
             ".internal.kafka.coordinator.group.assignor",

@@ -34,7 +34,7 @@ class JournalKindsTest {
     void anotherKindIsRefused() {
         assertThatThrownBy(() -> Event.ofKind("leader-electd"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("kind: leader-electd (expected: one of append-failed, ")
+                .hasMessageStartingWith("kind: leader-electd (expected: one of access-refused, ")
                 .hasMessageContaining(" leader-elected,");
     }
 }

@@ -9,6 +9,7 @@ final class JournalKinds {
 
     private static final SortedSet<String> ALL =
             new TreeSet<>(List.of("""
+            access-refused acl-created acl-deleted
             append-failed batch-refused broker-id-taken broker-registered broker-serving broker-stopped
             broker-stopping client-closed client-held client-refused client-reset connection-closed
             connection-refused connection-reset container-expired controller-elected controller-resigned

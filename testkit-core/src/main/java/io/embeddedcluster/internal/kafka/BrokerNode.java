@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.kafka;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.kafka.acl.AclStore;
+import io.embeddedcluster.internal.kafka.acl.Authorizer;
 import io.embeddedcluster.internal.kafka.config.DynamicBrokerConfig;
 import io.embeddedcluster.internal.kafka.controller.ConfigAlterer;
 import io.embeddedcluster.internal.kafka.controller.Controller;
@@ -29,7 +31,6 @@ import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandler
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
-import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.peer.Peers;
@@ -58,6 +59,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One Kafka broker. It registers with the quorum, takes part in elections of the controller, hosts replicas and serves clients.
@@ -94,6 +97,7 @@ public final class BrokerNode {
     private final CoordinatorRuntime<GroupShard> groups;
     private final CoordinatorRuntime<TransactionShard> transactions;
     private final RequestDispatcher dispatcher;
+    private final @Nullable AclStore acls;
     private final ReceivedMetrics receivedMetrics = new ReceivedMetrics();
     private final RequestMemory requestMemory = new RequestMemory();
     private final IdleConnections idleConnections;
@@ -168,26 +172,31 @@ public final class BrokerNode {
         dispatcher = new RequestDispatcher(host, id -> watcher.image().topic(id).map(TopicImage::name));
         dispatcher.imitate(spec.release());
         dispatcher.requireLogin(spec.login());
+        acls = spec.config().hasAuthorizer() ? new AclStore(host, tree, this::aclsRead) : null;
+        if (acls != null) {
+            dispatcher.requireRights(new Authorizer(host, spec.config(), acls::all));
+        }
         idleConnections =
                 new IdleConnections(host, Duration.ofMillis(spec.config().longValue("connections.max.idle.ms")));
+        Supplier<MetadataImage> image = watcher::image;
         List<HandlerGroup> handlers = List.of(
                 new LoginHandlers(host),
-                new RecordHandlers(host, config, watcher::image, replicas, delayed, verifier, observer),
-                new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), watcher::image, this::autoCreate),
-                new TopicHandlers(controller.topicAdmin(), new TopicAlterer(host, tree, watcher)),
-                new ClientHandlers(host, spec.config(), watcher::image, receivedMetrics),
+                new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
+                new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
+                new TopicHandlers(controller.topicAdmin(), new TopicAlterer(host, tree, watcher), image),
+                new ClientHandlers(host, spec.config(), image, receivedMetrics, acls),
                 new PartitionHandlers(
                         host,
                         nodeId,
-                        watcher::image,
+                        image,
                         replicas,
                         controller.elections(),
                         controller.reassignments(),
                         new Peers(host, "broker-" + nodeId + "-forwarding", FORWARDING_TIMEOUT)),
-                new ConfigHandlers(nodeId, config, watcher::image, new ConfigAlterer(tree, watcher, config)),
+                new ConfigHandlers(nodeId, config, image, new ConfigAlterer(tree, watcher, config)),
                 new GroupHandlers(
                         host.clock(),
-                        watcher::image,
+                        image,
                         groups,
                         transactions,
                         verifier,
@@ -196,7 +205,7 @@ public final class BrokerNode {
                         delayed),
                 new TransactionHandlers(
                         host.clock(),
-                        watcher::image,
+                        image,
                         transactions,
                         groups,
                         replicas.appender(),
@@ -205,10 +214,6 @@ public final class BrokerNode {
                         topicCreator::create,
                         delayed));
         handlers.forEach(group -> group.registerOn(dispatcher));
-    }
-
-    private ErrorCode autoCreate(String topic) {
-        return spec.config().isAutoCreateTopicsEnabled() ? topicCreator.create(topic) : TopicName.errorIfMissing(topic);
     }
 
     private BrokerRegistration registration() {
@@ -262,8 +267,15 @@ public final class BrokerNode {
         }
     }
 
+    private void aclsRead() {
+        if (phase == Phase.REGISTERING) {
+            imageChanged(watcher.image());
+        }
+    }
+
     private void imageChanged(MetadataImage image) {
         boolean isReady = registrar.isRegistered()
+                && (acls == null || acls.isLoaded())
                 && image.isAlive(spec.nodeId())
                 && !image.clusterId().isEmpty();
         if (phase == Phase.REGISTERING && isReady) {
@@ -335,6 +347,11 @@ public final class BrokerNode {
     /** {@return the creation and deletion of topics, which works only if this broker is the controller} */
     public TopicAdmin topicAdmin() {
         return controller.topicAdmin();
+    }
+
+    /** {@return the ACLs as this broker knows them; empty if it has no authorizer} */
+    public Optional<AclStore> acls() {
+        return Optional.ofNullable(acls);
     }
 
     /** {@return the groups that this broker coordinates} */

@@ -108,6 +108,13 @@ final class StartCommand implements Callable<Integer> {
     private List<String> users = new ArrayList<>();
 
     @Option(
+            names = "--acl",
+            paramLabel = "<user:acl>",
+            description =
+                    "A right of a user, as in \"shop:read topic orders\"; repeatable. With it, brokers check all rights.")
+    private List<String> acls = new ArrayList<>();
+
+    @Option(
             names = "--broker-port-base",
             paramLabel = "<port>",
             defaultValue = "0",
@@ -192,6 +199,14 @@ final class StartCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("--user: " + user + " (expected: name:password)");
             }
             builder.user(user.substring(0, colon), user.substring(colon + 1));
+        }
+        for (String acl : acls) {
+            int colon = acl.indexOf(':');
+            if (colon < 0) {
+                throw new IllegalArgumentException(
+                        "--acl: " + acl + " (expected: user:acl, as in \"shop:read topic orders\")");
+            }
+            builder.acl(acl.substring(0, colon), acl.substring(colon + 1));
         }
         topics.forEach(builder::topic);
         ConfigOption.together("--broker-config", brokerConfig).forEach(builder::brokerConfig);

@@ -78,6 +78,8 @@ class MainTest {
             start --detach-input=maybe           => 2 Invalid value for option '--detach-input'
             start --security tls                 => 2 Invalid value for option '--security'
             start --user orders:secret           => 1 error users: [orders], but security: PLAINTEXT
+            start --security sasl_ssl --acl orders => 1 error --acl: orders (expected: user:acl
+            start --security sasl_ssl --acl orders:read => 1 error ACLs for orders, but there is no such user
             start --security sasl_ssl --user orders => 1 error --user: orders (expected: name:password)
             start --security sasl_ssl --user orders: => 1 error user orders without a password
             demo --kills 0                       => 2 --kills: 0 (expected: 1 to 1000)

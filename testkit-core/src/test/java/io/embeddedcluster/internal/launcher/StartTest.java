@@ -81,6 +81,25 @@ class StartTest {
     }
 
     @Test
+    void grantsAndRevokesRights() throws Exception {
+        Process process = start(
+                "--topic=orders:1:1",
+                "--security=sasl_plaintext",
+                "--user=shop:secret",
+                "--acl=shop:read,write topic orders");
+        BufferedReader out = process.inputReader();
+        PrintWriter in = new PrintWriter(process.outputWriter(), true);
+        readUntilReady(out);
+
+        assertThat(ask(in, out, "acls shop")).isEqualTo("ok read topic orders; write topic orders");
+        assertThat(ask(in, out, "revoke shop write topic orders")).isEqualTo("ok");
+        assertThat(ask(in, out, "produce orders a coat")).startsWith("error").contains("AuthorizationException");
+        assertThat(ask(in, out, "grant shop write topics")).startsWith("error").contains("(expected: ");
+        assertThat(ask(in, out, "grant shop write topic ord*")).isEqualTo("ok");
+        assertThat(ask(in, out, "produce orders a coat")).isEqualTo("ok orders-0@0");
+    }
+
+    @Test
     void obeysCommandsUntilTheEndOfInput() throws Exception {
         Path readyFile = directory.resolve("cluster.properties");
         Process process =

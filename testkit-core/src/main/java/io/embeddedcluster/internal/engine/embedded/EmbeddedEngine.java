@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
 import io.embeddedcluster.internal.engine.kafka.TrustedFile;
+import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
@@ -142,6 +143,11 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     public Optional<ClientUsers> users() {
         BrokerAccess access = running.access();
         return access.access().needsLogin() ? Optional.of(access) : Optional.empty();
+    }
+
+    @Override
+    public Optional<UserAcls> acls() {
+        return running.hasAuthorizer() ? Optional.of(new BrokerAcls(running)) : Optional.empty();
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.BrokerSpec;
+import io.embeddedcluster.internal.kafka.acl.Acl;
+import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
 import io.embeddedcluster.internal.kafka.config.KafkaRelease;
@@ -32,6 +34,7 @@ import io.embeddedcluster.internal.zookeeper.handler.EnsembleMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +52,7 @@ final class NodeSpecs {
     private final KafkaRelease release;
     private final BrokerConfigs brokerConfigs;
     private final Users users;
+    private final List<Acl> acls;
     private final SaslMechanism mechanism;
     private final QuorumConfig quorumConfig;
     private final List<ZkServerAddress> outsideServers;
@@ -64,10 +68,14 @@ final class NodeSpecs {
         this.clusterId = clusterId(seed);
         this.firstLeader = firstLeader(plan, seed);
         this.release = KafkaRelease.named(plan.kafkaVersion());
-        this.brokerConfigs = BrokerConfigs.of(plan.brokerIds(), release.configure(plan.brokerConfig()));
+        this.brokerConfigs = BrokerConfigs.of(plan.brokerIds(), withAuthorizer(release.configure(plan.brokerConfig())));
+        this.acls = plan.access().acls().isEmpty()
+                ? List.of()
+                : BrokerAcls.parse(plan.access().acls());
         brokerConfigs.byId().values().forEach(release::check);
         this.users = new Users(plan.access().users());
         this.mechanism = commonMechanism();
+        requireSameAuthorizer();
         this.quorumConfig = QuorumConfig.of(plan.quorumConfig());
         this.outsideServers = plan.isQuorumOutside()
                 ? List.copyOf(OutsideEnsemble.parse(plan.quorumConnectString()).servers())
@@ -75,6 +83,35 @@ final class NodeSpecs {
         brokerConfigs.byId().values().forEach(config -> LogConfig.validate(Map.of(), config));
         plan.topics().forEach(this::check);
         requireDistinct(plan.topics());
+    }
+
+    private Map<String, String> withAuthorizer(Map<String, String> brokerConfig) {
+        Map<String, String> configs = new LinkedHashMap<>(brokerConfig);
+        if (!plan.access().acls().isEmpty()) {
+            configs.putIfAbsent(AuthorizerConfig.CLASS_NAME, AuthorizerConfig.STANDARD);
+        }
+        return configs;
+    }
+
+    /** Any broker may become the controller, which obeys the requests that other brokers forward. So all brokers must check rights. */
+    private void requireSameAuthorizer() {
+        for (BrokerConfig config : brokerConfigs.byId().values()) {
+            if (config.hasAuthorizer() != hasAuthorizer() || (!acls.isEmpty() && !config.hasAuthorizer())) {
+                throw new IllegalArgumentException(AuthorizerConfig.CLASS_NAME
+                        + " is empty for a broker, or set for a single broker (expected: the same value for all brokers, and "
+                        + AuthorizerConfig.STANDARD + " if users have ACLs)");
+            }
+        }
+    }
+
+    /** {@return whether the brokers check the rights of clients} */
+    boolean hasAuthorizer() {
+        return brokerConfigs.ofAdded().hasAuthorizer();
+    }
+
+    /** {@return the ACLs that exist from the start} */
+    List<Acl> acls() {
+        return acls;
     }
 
     private static String clusterId(long seed) {

@@ -134,6 +134,9 @@ public final class RunningCluster {
         if (plan.brokers() > 0) {
             live.await("all " + plan.brokers() + " brokers are registered and one is the controller", this::isComplete);
             new TopicSetup(this).create(plan.topics());
+            if (!specs.acls().isEmpty()) {
+                new BrokerAcls(this).add(specs.acls());
+            }
         }
         live.markUp();
         LOGGER.info(
@@ -400,6 +403,10 @@ public final class RunningCluster {
     /** {@return whether the quorum nodes accept TLS} */
     boolean quorumTakesTls() {
         return specs.quorumTakesTls();
+    }
+
+    boolean hasAuthorizer() {
+        return specs.hasAuthorizer();
     }
 
     /** {@return how clients reach the brokers} */

@@ -12,21 +12,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param protocol PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, as for Kafka's {@code security.protocol}
  * @param users the passwords of the users; the key is the name. Without one, a protocol with a login has a user of its own
+ * @param acls the ACLs at the start, as in {@code read topic orders}; the key is the name of a user. If there is one, brokers check rights
  */
-public record ClientAccess(String protocol, Map<String, String> users) {
+public record ClientAccess(String protocol, Map<String, String> users, Map<String, List<String>> acls) {
 
     private static final String NO_SECURITY = "PLAINTEXT";
     private static final List<String> PROTOCOLS = List.of(NO_SECURITY, "SSL", "SASL_PLAINTEXT", "SASL_SSL");
     private static final Map<String, String> ONLY_USER = Map.of("client", "client-secret");
 
     /** Clients connect without TLS, and need no login. */
-    public static final ClientAccess OPEN = new ClientAccess(NO_SECURITY, Map.of());
+    public static final ClientAccess OPEN = new ClientAccess(NO_SECURITY, Map.of(), Map.of());
 
     /** Copies the users. {@link Engines#start} checks them. */
     public ClientAccess {
         users = needsLogin(protocol) && users.isEmpty()
                 ? ONLY_USER
                 : Collections.unmodifiableMap(new LinkedHashMap<>(users));
+        acls = Collections.unmodifiableMap(new LinkedHashMap<>(acls));
     }
 
     private static boolean needsLogin(String protocol) {
@@ -72,6 +74,12 @@ public record ClientAccess(String protocol, Map<String, String> users) {
                     + " (expected: SASL_PLAINTEXT or SASL_SSL if there are users)");
         }
         users.forEach(ClientAccess::requireUser);
+        for (String user : acls.keySet()) {
+            if (!users.containsKey(user)) {
+                throw new IllegalArgumentException(
+                        "ACLs for " + user + ", but there is no such user (expected: one of " + users.keySet() + ")");
+            }
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.kafka;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,12 @@ public final class Engines {
         if (!plan.access().isOpen() && !name.equals(EMBEDDED)) {
             throw new IllegalArgumentException("security: " + plan.access().protocol()
                     + " (expected: none, because only the engine " + EMBEDDED + " makes certificates and users)");
+        }
+        for (String config : plan.brokerConfig().keySet()) {
+            if (config.endsWith(AuthorizerConfig.CLASS_NAME) && !name.equals(EMBEDDED)) {
+                throw new IllegalArgumentException("brokerConfig: " + config
+                        + " (expected: none, because only the engine " + EMBEDDED + " checks the rights of clients)");
+            }
         }
         List<EngineProvider> providers = providers();
         requireKnown(settings.keySet(), settingNames(providers));

@@ -57,6 +57,11 @@ public interface KafkaEngine extends Engine {
         return Optional.empty();
     }
 
+    /** {@return the ACLs of the users; empty if the brokers check no rights} */
+    default Optional<UserAcls> acls() {
+        return Optional.empty();
+    }
+
     /** {@return the metadata of the brokers, and the records of topics} */
     Topics topics();
 

@@ -79,6 +79,8 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
                     LIST_GROUPS,
                     LIST_TRANSACTIONS,
                     DESCRIBE_ACLS,
+                    CREATE_ACLS,
+                    DELETE_ACLS,
                     DESCRIBE_CONFIGS,
                     ALTER_CONFIGS,
                     INCREMENTAL_ALTER_CONFIGS,

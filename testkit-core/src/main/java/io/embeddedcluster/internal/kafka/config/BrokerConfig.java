@@ -226,6 +226,11 @@ public final class BrokerConfig implements ConfigReader {
         return explicit("replica.selector.class").isPresent();
     }
 
+    /** {@return whether the broker checks the rights of clients} */
+    public boolean hasAuthorizer() {
+        return !explicit(AuthorizerConfig.CLASS_NAME).orElse("").isEmpty();
+    }
+
     /** {@return the number of partitions for a topic that is created without one} */
     public int numPartitions() {
         return intValue("num.partitions");

@@ -36,6 +36,8 @@ final class BrokerConfigDefinitions {
     }
 
     private static void cluster(ConfigDefinitions all) {
+        all.add(AuthorizerConfig.ALLOW_EVERYONE, ConfigType.BOOLEAN, "false", ConfigRule.NONE);
+        all.add(AuthorizerConfig.CLASS_NAME, ConfigType.STRING, "", oneOf("", AuthorizerConfig.STANDARD));
         all.add("auto.create.topics.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("auto.leader.rebalance.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("broker.rack", ConfigType.STRING, null, ConfigRule.NONE);
@@ -58,6 +60,7 @@ final class BrokerConfigDefinitions {
                 "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
                 listOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"));
         all.add("socket.request.max.bytes", ConfigType.INT, "104857600", atLeast(1));
+        all.add(AuthorizerConfig.SUPER_USERS, ConfigType.STRING, null, ConfigRule.NONE);
         all.add("telemetry.max.bytes", ConfigType.INT, "1048576", atLeast(1));
         all.add(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT, ConfigType.INT, "200", atLeast(1));
     }

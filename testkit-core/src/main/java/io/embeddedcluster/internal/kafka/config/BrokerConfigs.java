@@ -54,6 +54,12 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         SortedMap<Integer, BrokerConfig> byId = new TreeMap<>();
         ofEach.forEach((id, its) -> byId.put(id, BrokerConfig.of(its)));
         byId.values().forEach(its -> requireEnough(ids.size(), its));
+        for (BrokerConfig its : byId.values()) {
+            if (its.explicit(AuthorizerConfig.SUPER_USERS).isPresent()
+                    || its.explicit(AuthorizerConfig.ALLOW_EVERYONE).isPresent()) {
+                AuthorizerConfig.check(its);
+            }
+        }
         return new BrokerConfigs(byId, BrokerConfig.of(ofAll));
     }
 

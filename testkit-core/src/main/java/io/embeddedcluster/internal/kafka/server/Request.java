@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.kafka.server;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
@@ -42,6 +43,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private final Q body;
     private final PendingResponse pending;
     private @Nullable EdgeRequest atEdge;
+    private @Nullable Rights rights;
     private Duration throttle = Duration.ZERO;
     private boolean isEnded;
     private boolean hasFailed;
@@ -89,7 +91,14 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
 
     /** Lets the handler serve this request. */
     void serve() {
-        guarded(() -> handler.handle(this));
+        guarded(() -> {
+            ErrorCode refusal = handler.authorize(this);
+            if (refusal == ErrorCode.NONE) {
+                handler.handle(this);
+            } else {
+                refuse(refusal);
+            }
+        });
     }
 
     /** {@return the client that sent the request} */
@@ -100,6 +109,16 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     /** {@return the login of the client on this connection} */
     public ClientLogin login() {
         return pending.connection().login();
+    }
+
+    /** {@return what the sender may do} */
+    public Rights rights() {
+        Rights known = rights;
+        if (known == null) {
+            known = dispatcher.rightsOf(this);
+            rights = known;
+        }
+        return known;
     }
 
     /** Remembers the client library that the client has named. The contexts of its next requests contain this library. */

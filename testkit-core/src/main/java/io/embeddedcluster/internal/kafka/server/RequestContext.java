@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 /**
  * The client or broker that sent a request.
  *
- * <p>The user is missing, because no handler needs it: the {@link Request#login} of the connection knows the user.
+ * <p>The {@link Request#login} of the connection knows the user, and {@link Request#rights} knows what the user may do.
  *
  * @param clientId the client id from the request; empty if it has none
  * @param peer the other end of the connection, such as {@code client 127.0.0.1:40112}

@@ -3,6 +3,9 @@ package io.embeddedcluster.internal.kafka.server;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.acl.Authorizer;
+import io.embeddedcluster.internal.kafka.acl.Caller;
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.login.LoginRefusedException;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a request's header, finds the handler for its API key, applies the rules of the edge, and lets the handler serve the request.
@@ -40,6 +44,7 @@ public final class RequestDispatcher {
     private final RandomGenerator loginRandom;
     private KafkaRelease release = KafkaRelease.NEWEST;
     private LoginRules loginRules = LoginRules.NONE;
+    private @Nullable Authorizer authorizer;
 
     /**
      * Makes a dispatcher without handlers.
@@ -72,6 +77,23 @@ public final class RequestDispatcher {
     /** Demands that the clients of later connections log in. Other brokers need no login. */
     public void requireLogin(LoginRules rules) {
         loginRules = rules;
+    }
+
+    /** Checks the rights of clients. Other brokers may do everything. */
+    public void requireRights(Authorizer rules) {
+        authorizer = rules;
+    }
+
+    Rights rightsOf(Request<?, ?> request) {
+        RequestContext sender = request.context();
+        if (authorizer == null || sender.isInternal()) {
+            return Rights.ALL;
+        }
+        return authorizer.rightsOf(new Caller(
+                request.login().user(),
+                sender.clientHost().substring(1),
+                sender.clientId(),
+                request.api().name()));
     }
 
     ClientLogin newLogin(boolean isInternal) {

@@ -66,6 +66,15 @@ public abstract class RequestHandler<Q extends WireMessage, R extends WireMessag
         request.tellSubjects(subjects);
     }
 
+    /**
+     * Checks the rights without which the whole request is refused. {@link #handle} checks the rights to single topics or groups.
+     *
+     * @return NONE, or the error for the {@link #errorResponse}
+     */
+    protected ErrorCode authorize(Request<Q, R> request) {
+        return ErrorCode.NONE;
+    }
+
     /** Serves one request and answers it now or later. */
     public abstract void handle(Request<Q, R> request);
 

@@ -8,8 +8,10 @@ import io.embeddedcluster.internal.kafka.wire.message.AlterReplicaLogDirsRequest
 import io.embeddedcluster.internal.kafka.wire.message.ApiVersionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupDescribeRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.CreateAclsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.CreatePartitionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.CreateTopicsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DeleteAclsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteGroupsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteRecordsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteTopicsRequest;
@@ -117,6 +119,10 @@ public enum ApiKey {
     DELETE_RECORDS(DeleteRecordsRequest.TYPE),
     /** Returns the ACLs. */
     DESCRIBE_ACLS(DescribeAclsRequest.TYPE),
+    /** Adds ACLs. */
+    CREATE_ACLS(CreateAclsRequest.TYPE),
+    /** Deletes ACLs. */
+    DELETE_ACLS(DeleteAclsRequest.TYPE),
     /** Returns the configs of topics, brokers and other resources. */
     DESCRIBE_CONFIGS(DescribeConfigsRequest.TYPE),
     /** Replaces all configs of a topic or a broker. */

@@ -23,6 +23,7 @@ public final class ClusterCommands {
         new WaitCommands(cluster).addTo(commands);
         new ProduceCommand(cluster).addTo(commands);
         new SessionCommands(cluster).addTo(commands);
+        new AclCommands(cluster).addTo(commands);
         new NetworkFaultCommands(handle).addTo(commands);
         new ClusterRequests(cluster).addTo(commands);
         new FaultCommands(handle).addTo(commands);

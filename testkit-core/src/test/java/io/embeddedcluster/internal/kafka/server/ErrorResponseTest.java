@@ -18,7 +18,6 @@ import io.embeddedcluster.internal.kafka.handler.records.ProduceHandler;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
-import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.Content;
 import io.embeddedcluster.internal.kafka.wire.MessagePair;
 import io.embeddedcluster.internal.kafka.wire.RandomContent;
@@ -51,11 +50,12 @@ class ErrorResponseTest {
         List.of(
                         new MetadataHandlers(null, 1, BrokerConfig.DEFAULTS, List.of(), null, null),
                         new LoginHandlers(new ManualHost()),
-                        new TopicHandlers(null, null),
+                        new TopicHandlers(null, null, null),
                         new PartitionHandlers(null, 1, null, null, null, null, null),
                         new ClientHandlers(
                                 new ManualHost(),
                                 BrokerConfig.of(Map.of("client.telemetry.enable", "true")),
+                                null,
                                 null,
                                 null),
                         new ConfigHandlers(1, null, null, null),
@@ -64,7 +64,8 @@ class ErrorResponseTest {
                 .forEach(group -> group.registerOn(others));
         return Stream.concat(
                 // Most random filters are invalid for Kafka.
-                others.offered().stream().filter(handler -> handler.apiKey() != ApiKey.DESCRIBE_ACLS),
+                others.offered().stream()
+                        .filter(handler -> !handler.apiKey().name().endsWith("_ACLS")),
                 Stream.of(
                         new ProduceHandler(null, null, null, null, null, () -> BrokerConfig.DEFAULTS),
                         new FetchHandler(null, null, null, null, 0),

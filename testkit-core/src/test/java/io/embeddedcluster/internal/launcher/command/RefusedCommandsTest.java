@@ -56,6 +56,9 @@ class RefusedCommandsTest {
             await members 1 billing             => count: billing (expected: 1 to 2147483647)
             produce orders                      => produce orders (expected: produce <topic> <value>)
             produce nothing a coat              => there is no topic nothing
+            acls shop                           => the cluster has no users
+            grant shop                          => grant shop (expected: grant <user> <acl>)
+            revoke shop read topic orders       => the cluster has no users
             sessions all                        => sessions all (expected: sessions)
             expire                              => expire (expected: expire <session>)
             expire 17                           => session: 17 (expected: its id, as in 0x1001a2b3c4d0000)

@@ -38,6 +38,7 @@ final class ConsumerGroup implements Group {
     private final MemberTimers timers;
     private final ClassicMembers classicMembers;
     private final AssignmentBatching batching;
+    private final VisibleTopics visible = new VisibleTopics();
     private ConsumerGroupState state = new ConsumerGroupState();
     /** The records that the next change must write first, because this group has replaced a classic group. */
     private List<CoordinatorRecord> unwritten = List.of();
@@ -96,7 +97,7 @@ final class ConsumerGroup implements Group {
     @Override
     public Optional<Set<String>> subscribedTopics() {
         Set<String> topics = new TreeSet<>();
-        for (Uuid topicId : SubscribedTopics.of(state.members(), image.get())
+        for (Uuid topicId : SubscribedTopics.of(state.members(), image.get(), visible)
                 .partitionCounts()
                 .keySet()) {
             image.get().topic(topicId).ifPresent(topic -> topics.add(topic.name()));
@@ -135,6 +136,8 @@ final class ConsumerGroup implements Group {
             return;
         }
         String memberId = heartbeat.identity().memberId();
+        visible.keepMembersOf(state);
+        visible.learn(heartbeat);
         Reconciliation before = state.progress(memberId);
         if (state.find(memberId).isPresent()) {
             // Even a refused change shows that the member lives.
@@ -216,7 +219,7 @@ final class ConsumerGroup implements Group {
     }
 
     private ConsumerGroupChange change() {
-        return new ConsumerGroupChange(groupId, state, image.get(), context.rules());
+        return new ConsumerGroupChange(groupId, state, image.get(), visible, context.rules());
     }
 
     /** Appends a change to the log and applies it to the group. If the append is refused, the group stays as it is. */

@@ -26,13 +26,20 @@ final class ConsumerGroupChange {
     private final String groupId;
     private final ConsumerGroupState state;
     private final MetadataImage image;
+    private final VisibleTopics visible;
     private final CoordinatorRules rules;
     private final List<CoordinatorRecord> records = new ArrayList<>();
 
-    ConsumerGroupChange(String groupId, ConsumerGroupState before, MetadataImage image, CoordinatorRules rules) {
+    ConsumerGroupChange(
+            String groupId,
+            ConsumerGroupState before,
+            MetadataImage image,
+            VisibleTopics visible,
+            CoordinatorRules rules) {
         this.groupId = groupId;
         this.state = before.copy();
         this.image = image;
+        this.visible = visible;
         this.rules = rules;
     }
 
@@ -93,7 +100,7 @@ final class ConsumerGroupChange {
     }
 
     private void raiseEpoch(boolean isDue) {
-        long hash = SubscribedTopics.of(state.members(), image).hash();
+        long hash = SubscribedTopics.of(state.members(), image, visible).hash();
         if (isDue || hash != state.metadataHash()) {
             write(ConsumerRecords.epoch(groupId, state.epoch() + 1, hash));
         }
@@ -101,7 +108,7 @@ final class ConsumerGroupChange {
 
     /** Assigns the partitions for the group epoch. */
     void assign(long nowMillis) {
-        SubscribedTopics topics = SubscribedTopics.of(state.members(), image);
+        SubscribedTopics topics = SubscribedTopics.of(state.members(), image, visible);
         List<Subscriber> subscribers = state.members().stream()
                 .map(member -> new Subscriber(
                         member.memberId(),
@@ -122,7 +129,7 @@ final class ConsumerGroupChange {
      */
     private Assignment stillWanted(String memberId) {
         SortedMap<Uuid, Integer> topics = SubscribedTopics.of(
-                        state.find(memberId).stream().toList(), image)
+                        state.find(memberId).stream().toList(), image, visible)
                 .partitionCounts();
         return state.target(memberId).filter((topicId, partition) -> topics.containsKey(topicId));
     }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.kafka.coordinator.group;
 import io.embeddedcluster.internal.kafka.coordinator.group.assignor.Assignment;
 import java.time.Duration;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param identity has an empty member id if the coordinator must generate one
  * @param epoch the member epoch from the last answer, or {@link #JOIN}, {@link #LEAVE} or {@link #LEAVE_STATIC}
  * @param owned the partitions that the member reads now
+ * @param mayDescribe whether the member has the right to describe a topic with this name
  */
 public record ConsumerHeartbeat(
         MemberIdentity identity,
@@ -22,7 +24,8 @@ public record ConsumerHeartbeat(
         @Nullable SortedSet<String> topics,
         @Nullable String pattern,
         @Nullable String assignor,
-        @Nullable Assignment owned) {
+        @Nullable Assignment owned,
+        Predicate<String> mayDescribe) {
 
     /** The epoch of a member that joins, or joins again without partitions. */
     public static final int JOIN = 0;
@@ -45,7 +48,8 @@ public record ConsumerHeartbeat(
                 topics,
                 pattern,
                 assignor,
-                owned);
+                owned,
+                mayDescribe);
     }
 
     /** {@return whether the heartbeat contains all values, as after an error; the answer then contains the assignment} */

@@ -18,12 +18,12 @@ import java.util.TreeSet;
  */
 record SubscribedTopics(SortedMap<String, SortedSet<Uuid>> byMember, SortedMap<Uuid, Integer> partitionCounts) {
 
-    static SubscribedTopics of(Collection<ConsumerMember> members, MetadataImage image) {
+    static SubscribedTopics of(Collection<ConsumerMember> members, MetadataImage image, VisibleTopics visible) {
         TreeMap<String, SortedSet<Uuid>> byMember = new TreeMap<>();
         TreeMap<Uuid, Integer> partitionCounts = new TreeMap<>();
         for (ConsumerMember member : members) {
             TreeSet<Uuid> wanted = new TreeSet<>();
-            for (TopicImage topic : wantedBy(member, image)) {
+            for (TopicImage topic : wantedBy(member, image, visible)) {
                 wanted.add(topic.topicId());
                 partitionCounts.put(topic.topicId(), topic.partitions().size());
             }
@@ -32,13 +32,13 @@ record SubscribedTopics(SortedMap<String, SortedSet<Uuid>> byMember, SortedMap<U
         return new SubscribedTopics(byMember, partitionCounts);
     }
 
-    private static Collection<TopicImage> wantedBy(ConsumerMember member, MetadataImage image) {
+    private static Collection<TopicImage> wantedBy(ConsumerMember member, MetadataImage image, VisibleTopics visible) {
         TreeMap<String, TopicImage> wanted = new TreeMap<>();
         member.topics().forEach(name -> image.topic(name).ifPresent(topic -> wanted.put(name, topic)));
         if (!member.pattern().isEmpty()) {
             NamePattern.of(member.pattern())
                     .ifPresent(pattern -> image.topics().forEach((name, topic) -> {
-                        if (pattern.matches(name)) {
+                        if (pattern.matches(name) && visible.contains(member.memberId(), name)) {
                             wanted.put(name, topic);
                         }
                     }));

@@ -1,11 +1,13 @@
 package io.embeddedcluster.internal.kafka.handler.clients;
 
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.acl.AclStore;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The handlers of requests about ACLs, credentials, quotas and metrics of clients.
@@ -14,13 +16,20 @@ import java.util.function.Supplier;
  * @param config the broker's configs at its start
  * @param image supplies the broker's current view of the cluster
  * @param metrics stores the metrics that clients push
+ * @param acls the ACLs; null if the broker has no authorizer
  */
-public record ClientHandlers(Host host, BrokerConfig config, Supplier<MetadataImage> image, ReceivedMetrics metrics)
-        implements HandlerGroup {
+public record ClientHandlers(
+        Host host,
+        BrokerConfig config,
+        Supplier<MetadataImage> image,
+        ReceivedMetrics metrics,
+        @Nullable AclStore acls) implements HandlerGroup {
 
     @Override
     public void registerOn(RequestDispatcher dispatcher) {
-        dispatcher.register(new DescribeAclsHandler());
+        dispatcher.register(new DescribeAclsHandler(acls));
+        dispatcher.register(new CreateAclsHandler(acls));
+        dispatcher.register(new DeleteAclsHandler(acls));
         dispatcher.register(new DescribeUserScramCredentialsHandler());
         dispatcher.register(new DescribeClientQuotasHandler());
         if (config.booleanValue("client.telemetry.enable")) {

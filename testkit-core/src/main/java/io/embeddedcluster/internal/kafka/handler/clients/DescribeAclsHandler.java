@@ -1,38 +1,82 @@
 package io.embeddedcluster.internal.kafka.handler.clients;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+
+import io.embeddedcluster.internal.kafka.acl.Acl;
+import io.embeddedcluster.internal.kafka.acl.AclFilter;
+import io.embeddedcluster.internal.kafka.acl.AclStore;
+import io.embeddedcluster.internal.kafka.acl.ResourcePattern;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeAclsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeAclsResponse;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeAclsResponse.AclDescription;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeAclsResponse.DescribeAclsResource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Answers SECURITY_DISABLED, as a broker without {@code authorizer.class.name} does.
+ * Returns the ACLs that a filter selects. A broker without an authorizer answers SECURITY_DISABLED.
  *
  * <p>Served versions: 1–3 (Apache Kafka 4.4: 1–3).
  */
 public final class DescribeAclsHandler extends RequestHandler<DescribeAclsRequest, DescribeAclsResponse> {
 
-    private static final byte UNKNOWN = 0;
+    private final @Nullable AclStore acls;
 
-    DescribeAclsHandler() {
+    DescribeAclsHandler(@Nullable AclStore acls) {
         super(ApiKey.DESCRIBE_ACLS, DescribeAclsRequest.TYPE);
+        this.acls = acls;
     }
 
     @Override
     public void handle(Request<DescribeAclsRequest, DescribeAclsResponse> request) {
-        DescribeAclsRequest filter = request.body();
-        if (filter.resourceTypeFilter() == UNKNOWN
-                || filter.patternTypeFilter() == UNKNOWN
-                || filter.operation() == UNKNOWN
-                || filter.permissionType() == UNKNOWN) {
+        DescribeAclsRequest body = request.body();
+        AclFilter filter = new AclFilter(
+                body.resourceTypeFilter(),
+                body.resourceNameFilter(),
+                body.patternTypeFilter(),
+                body.principalFilter(),
+                body.hostFilter(),
+                body.operation(),
+                body.permissionType());
+        if (!filter.isReadable()) {
             request.closeConnection("DescribeAcls has an unknown filter"); // Kafka fails to read such a request
-            return;
+        } else if (acls == null) {
+            request.respond(
+                    response(ErrorCode.SECURITY_DISABLED).errorMessage("No Authorizer is configured on the broker"));
+        } else if (request.rights().checkCluster(DESCRIBE) != ErrorCode.NONE) {
+            request.refuse(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+        } else {
+            request.respond(response(ErrorCode.NONE)
+                    .resources(byPattern(
+                            acls.all().stream().filter(filter::selects).toList())));
         }
-        request.respond(
-                response(ErrorCode.SECURITY_DISABLED).errorMessage("No Authorizer is configured on the broker"));
+    }
+
+    private static List<DescribeAclsResource> byPattern(List<Acl> selected) {
+        Map<ResourcePattern, DescribeAclsResource> resources = new LinkedHashMap<>();
+        for (Acl acl : selected) {
+            resources
+                    .computeIfAbsent(
+                            acl.pattern(),
+                            pattern -> new DescribeAclsResource()
+                                    .resourceType(pattern.kind().code())
+                                    .resourceName(pattern.name())
+                                    .patternType(pattern.typeCode()))
+                    .acls()
+                    .add(new AclDescription()
+                            .principal(acl.principal())
+                            .host(acl.host())
+                            .operation(acl.operation().code())
+                            .permissionType(acl.permissionCode()));
+        }
+        return List.copyOf(resources.values());
     }
 
     private static DescribeAclsResponse response(ErrorCode error) {

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.clients;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE_CONFIGS;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
@@ -33,6 +35,11 @@ public final class DescribeClientQuotasHandler
 
     DescribeClientQuotasHandler() {
         super(ApiKey.DESCRIBE_CLIENT_QUOTAS, DescribeClientQuotasRequest.TYPE);
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<DescribeClientQuotasRequest, DescribeClientQuotasResponse> request) {
+        return request.rights().checkCluster(DESCRIBE_CONFIGS);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.clients;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
@@ -25,6 +27,12 @@ public final class DescribeUserScramCredentialsHandler
 
     DescribeUserScramCredentialsHandler() {
         super(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, DescribeUserScramCredentialsRequest.TYPE);
+    }
+
+    @Override
+    protected ErrorCode authorize(
+            Request<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponse> request) {
+        return request.rights().checkCluster(DESCRIBE);
     }
 
     @Override

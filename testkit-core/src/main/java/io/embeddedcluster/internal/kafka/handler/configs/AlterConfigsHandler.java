@@ -41,7 +41,10 @@ public final class AlterConfigsHandler extends RequestHandler<AlterConfigsReques
         request.respondToEach(
                 request.body().resources(),
                 (AlterConfigsResource resource, Consumer<AlterConfigsResourceResponse> done) -> alterer.alter(
-                        change(resource, repeated), validateOnly, result -> done.accept(result(resource, result))),
+                        change(resource, repeated),
+                        validateOnly,
+                        request.rights(),
+                        result -> done.accept(result(resource, result))),
                 results -> new AlterConfigsResponse().responses(results));
     }
 

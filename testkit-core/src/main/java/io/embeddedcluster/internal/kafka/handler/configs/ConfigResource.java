@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.configs;
 
+import io.embeddedcluster.internal.kafka.acl.Operation;
+import io.embeddedcluster.internal.kafka.acl.ResourceKind;
+import io.embeddedcluster.internal.kafka.acl.Rights;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,5 +22,14 @@ record ConfigResource(byte type, String name) {
         Set<ConfigResource> repeated = new LinkedHashSet<>();
         resources.stream().filter(resource -> !once.add(resource)).forEach(repeated::add);
         return repeated;
+    }
+
+    /** Returns NONE, or the error for a client that lacks a right. The rights to the cluster count for brokers and client metrics. */
+    ErrorCode check(Operation operation, Rights rights) {
+        return switch (type) {
+            case ResourceType.TOPIC -> rights.check(operation, ResourceKind.TOPIC, name);
+            case ResourceType.GROUP -> rights.check(operation, ResourceKind.GROUP, name);
+            default -> rights.checkCluster(operation);
+        };
     }
 }

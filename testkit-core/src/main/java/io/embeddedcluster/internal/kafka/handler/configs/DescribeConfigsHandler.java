@@ -1,6 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.configs;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE_CONFIGS;
+
 import io.embeddedcluster.internal.config.ConfigType;
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.ClientMetricsConfig;
 import io.embeddedcluster.internal.kafka.config.ConfigDocumentation;
@@ -55,12 +58,17 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
         }
         request.respond(new DescribeConfigsResponse()
                 .results(body.resources().stream()
-                        .map(resource -> describe(resource, body))
+                        .map(resource -> describe(resource, body, request.rights()))
                         .toList()));
     }
 
-    private DescribeConfigsResult describe(DescribeConfigsResource resource, DescribeConfigsRequest request) {
+    private DescribeConfigsResult describe(
+            DescribeConfigsResource resource, DescribeConfigsRequest request, Rights rights) {
         String name = resource.resourceName();
+        ErrorCode refusal = new ConfigResource(resource.resourceType(), name).check(DESCRIBE_CONFIGS, rights);
+        if (refusal != ErrorCode.NONE) {
+            return refuse(resource, refusal, null);
+        }
         switch (resource.resourceType()) {
             case ResourceType.TOPIC -> {
                 Optional<TopicImage> topic = image.get().topic(name);

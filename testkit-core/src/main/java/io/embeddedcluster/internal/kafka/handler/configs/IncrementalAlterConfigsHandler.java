@@ -59,7 +59,10 @@ public final class IncrementalAlterConfigsHandler
         request.respondToEach(
                 request.body().resources(),
                 (AlterConfigsResource resource, Consumer<AlterConfigsResourceResponse> done) -> alterer.alter(
-                        change(resource, repeated), validateOnly, result -> done.accept(result(resource, result))),
+                        change(resource, repeated),
+                        validateOnly,
+                        request.rights(),
+                        result -> done.accept(result(resource, result))),
                 results -> new IncrementalAlterConfigsResponse().responses(results));
     }
 

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.configs;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE_CONFIGS;
+
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -44,6 +46,11 @@ public final class ListConfigResourcesHandler
     ListConfigResourcesHandler(Supplier<MetadataImage> image) {
         super(ApiKey.LIST_CONFIG_RESOURCES, ListConfigResourcesRequest.TYPE);
         this.image = image;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<ListConfigResourcesRequest, ListConfigResourcesResponse> request) {
+        return request.rights().checkCluster(DESCRIBE_CONFIGS);
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.configs;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER_CONFIGS;
+
 import io.embeddedcluster.internal.config.InvalidConfigException;
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.controller.ConfigAlterer;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -18,10 +21,11 @@ import java.util.function.Consumer;
 record ResourceAlterer(int nodeId, ConfigAlterer alterer) {
 
     /** @param callback gets the result once */
-    void alter(ResourceChange change, boolean validateOnly, Consumer<ApiError> callback) {
+    void alter(ResourceChange change, boolean validateOnly, Rights rights, Consumer<ApiError> callback) {
         ConfigResource resource = change.resource();
         Optional<ApiError> refusal = change.complaint()
                 .map(complaint -> new ApiError(ErrorCode.INVALID_REQUEST, complaint))
+                .or(() -> lackOfRights(resource, rights))
                 .or(() -> refusal(change));
         if (refusal.isPresent()) {
             callback.accept(refusal.get());
@@ -34,6 +38,12 @@ record ResourceAlterer(int nodeId, ConfigAlterer alterer) {
                 alterer.alterClientMetrics(resource.name(), change.change(), validateOnly, callback);
             default -> alterer.alterBrokers(resource.name(), change.configs(), change.change(), validateOnly, callback);
         }
+    }
+
+    private static Optional<ApiError> lackOfRights(ConfigResource resource, Rights rights) {
+        ErrorCode error =
+                ResourceType.isKnown(resource.type()) ? resource.check(ALTER_CONFIGS, rights) : ErrorCode.NONE;
+        return error == ErrorCode.NONE ? Optional.empty() : Optional.of(new ApiError(error, null));
     }
 
     private Optional<ApiError> refusal(ResourceChange change) {

@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.ConsumerGroupDescription;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
@@ -16,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,17 +50,24 @@ public final class ConsumerGroupDescribeHandler
     @Override
     public void handle(Request<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> request) {
         ConsumerGroupDescribeRequest body = request.body();
-        int operations = body.includeAuthorizedOperations() ? DescribeGroupsHandler.ALL_OPERATIONS : Integer.MIN_VALUE;
+        Rights rights = request.rights();
         List<DescribedGroup> described = new ArrayList<>();
         for (String groupId : body.groupIds()) {
+            if (rights.refuses(DESCRIBE, GROUP, groupId)) {
+                described.add(refused(groupId, ErrorCode.GROUP_AUTHORIZATION_FAILED, null));
+                continue;
+            }
             if (groupId.isEmpty()) {
                 described.add(refused(groupId, ErrorCode.INVALID_GROUP_ID, null));
                 continue;
             }
+            int operations =
+                    body.includeAuthorizedOperations() ? rights.operationsOn(GROUP, groupId) : Rights.NOT_REQUESTED;
             described.add(groups.shardOf(groupId)
                     .<DescribedGroup>fold(
                             shard -> shard.describeConsumers(groupId)
-                                    .map(group -> described(group).authorizedOperations(operations))
+                                    .map(group ->
+                                            shownTo(rights, described(group).authorizedOperations(operations)))
                                     .orElseGet(() -> refused(
                                             groupId,
                                             ErrorCode.GROUP_ID_NOT_FOUND,
@@ -62,6 +75,20 @@ public final class ConsumerGroupDescribeHandler
                             error -> refused(groupId, error, null)));
         }
         request.respond(new ConsumerGroupDescribeResponse().groups(described));
+    }
+
+    /** The assignments would show the names of topics to a client that may not describe them. */
+    private static DescribedGroup shownTo(Rights rights, DescribedGroup group) {
+        boolean hasHiddenTopic = group.members().stream()
+                .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
+                .flatMap(assignment -> assignment.topicPartitions().stream())
+                .anyMatch(topic -> rights.refuses(DESCRIBE, TOPIC, topic.topicName()));
+        return hasHiddenTopic
+                ? refused(
+                        group.groupId(),
+                        ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                        "The group reads a topic that the client may not describe.")
+                : group;
     }
 
     private DescribedGroup described(ConsumerGroupDescription group) {

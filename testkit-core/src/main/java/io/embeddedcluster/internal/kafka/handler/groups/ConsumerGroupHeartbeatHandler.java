@@ -1,5 +1,11 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.ConsumerHeartbeat;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
@@ -48,6 +54,20 @@ public final class ConsumerGroupHeartbeatHandler
     }
 
     @Override
+    protected ErrorCode authorize(Request<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> request) {
+        ErrorCode error = request.rights().check(READ, GROUP, request.body().groupId());
+        List<String> topics = request.body().subscribedTopicNames();
+        if (error == ErrorCode.NONE && topics != null) {
+            for (String topic : topics) {
+                if (request.rights().refuses(DESCRIBE, TOPIC, topic)) {
+                    return ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+                }
+            }
+        }
+        return error;
+    }
+
+    @Override
     public void handle(Request<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> request) {
         ConsumerGroupHeartbeatRequest body = request.body();
         Optional<String> complaint = complaint(body, request.version());
@@ -70,7 +90,8 @@ public final class ConsumerGroupHeartbeatHandler
                                 heartbeat(
                                         body,
                                         request.context().clientId(),
-                                        request.context().clientHost()),
+                                        request.context().clientHost(),
+                                        request.rights()),
                                 request.later(answer -> request.respond(response(answer)))),
                         error -> request.respond(refused(error, null)));
     }
@@ -113,7 +134,8 @@ public final class ConsumerGroupHeartbeatHandler
         return text != null && text.isEmpty();
     }
 
-    private static ConsumerHeartbeat heartbeat(ConsumerGroupHeartbeatRequest body, String clientId, String clientHost) {
+    private static ConsumerHeartbeat heartbeat(
+            ConsumerGroupHeartbeatRequest body, String clientId, String clientHost, Rights rights) {
         List<String> topics = body.subscribedTopicNames();
         List<ConsumerGroupHeartbeatRequest.TopicPartitions> owned = body.topicPartitions();
         return new ConsumerHeartbeat(
@@ -126,7 +148,8 @@ public final class ConsumerGroupHeartbeatHandler
                 topics == null ? null : new TreeSet<>(topics),
                 body.subscribedTopicRegex(),
                 body.serverAssignor(),
-                owned == null ? null : assignment(owned));
+                owned == null ? null : assignment(owned),
+                topic -> rights.allows(DESCRIBE, TOPIC, topic));
     }
 
     private static Assignment assignment(List<ConsumerGroupHeartbeatRequest.TopicPartitions> owned) {

@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DELETE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -32,13 +36,17 @@ public final class DeleteGroupsHandler extends RequestHandler<DeleteGroupsReques
     public void handle(Request<DeleteGroupsRequest, DeleteGroupsResponse> request) {
         request.respondToEach(
                 List.copyOf(new LinkedHashSet<>(request.body().groupsNames())),
-                this::delete,
+                (String groupId, Consumer<DeletableGroupResult> done) -> delete(groupId, request.rights(), done),
                 results -> new DeleteGroupsResponse().results(results));
     }
 
-    private void delete(String groupId, Consumer<DeletableGroupResult> done) {
+    private void delete(String groupId, Rights rights, Consumer<DeletableGroupResult> done) {
         Consumer<ErrorCode> answer = error -> done.accept(result(groupId, error));
-        groups.shardOf(groupId).ifPresentOrElse(shard -> shard.delete(groupId, answer), answer);
+        if (rights.refuses(DELETE, GROUP, groupId)) {
+            answer.accept(ErrorCode.GROUP_AUTHORIZATION_FAILED);
+        } else {
+            groups.shardOf(groupId).ifPresentOrElse(shard -> shard.delete(groupId, answer), answer);
+        }
     }
 
     private static DeletableGroupResult result(String groupId, ErrorCode error) {

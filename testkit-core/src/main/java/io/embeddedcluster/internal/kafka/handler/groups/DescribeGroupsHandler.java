@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupDescription;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
@@ -21,7 +25,7 @@ import java.util.Optional;
  *
  * <p>Served versions: 0–6 (Apache Kafka 4.4: 0–6).
  * <ul>
- *   <li>3: authorized operations; there are no ACLs, so all are allowed
+ *   <li>3: authorized operations
  *   <li>4: static members
  *   <li>6: a missing group is an error; before, its state is Dead
  * </ul>
@@ -30,9 +34,6 @@ public final class DescribeGroupsHandler extends RequestHandler<DescribeGroupsRe
 
     private static final short FIRST_VERSION_WITH_UNKNOWN_GROUPS = 6;
     private static final String DEAD = "Dead";
-
-    /** READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS and ALTER_CONFIGS, one bit for each operation. */
-    static final int ALL_OPERATIONS = 1 << 3 | 1 << 6 | 1 << 8 | 1 << 10 | 1 << 11;
 
     private final CoordinatorRuntime<GroupShard> groups;
 
@@ -46,6 +47,10 @@ public final class DescribeGroupsHandler extends RequestHandler<DescribeGroupsRe
         DescribeGroupsRequest body = request.body();
         List<DescribedGroup> described = new ArrayList<>();
         for (String groupId : body.groups()) {
+            if (request.rights().refuses(DESCRIBE, GROUP, groupId)) {
+                described.add(refused(groupId, ErrorCode.GROUP_AUTHORIZATION_FAILED));
+                continue;
+            }
             DescribedGroup group = groups.shardOf(groupId)
                     .<DescribedGroup>fold(
                             shard -> shard.describe(groupId)
@@ -55,7 +60,9 @@ public final class DescribeGroupsHandler extends RequestHandler<DescribeGroupsRe
                             error -> refused(groupId, error));
             boolean isError = group.errorCode() != ErrorCode.NONE.code();
             described.add(group.authorizedOperations(
-                    body.includeAuthorizedOperations() && !isError ? ALL_OPERATIONS : Integer.MIN_VALUE));
+                    body.includeAuthorizedOperations() && !isError
+                            ? request.rights().operationsOn(GROUP, groupId)
+                            : Rights.NOT_REQUESTED));
         }
         request.respond(new DescribeGroupsResponse().groups(described));
     }

@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.CLUSTER_ACTION;
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+
+import io.embeddedcluster.internal.kafka.acl.ResourceKind;
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
@@ -45,6 +50,8 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
 
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
+    private static final byte SHARE = 2;
+    private static final short FIRST_VERSION_WITH_SHARES = 6;
     private static final short FIRST_VERSION_WITH_SEVERAL = 4;
 
     private final Supplier<MetadataImage> image;
@@ -78,6 +85,12 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
                 subjects.transactionalId(key);
             }
         });
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<FindCoordinatorRequest, FindCoordinatorResponse> request) {
+        boolean isShare = request.body().keyType() == SHARE && request.version() >= FIRST_VERSION_WITH_SHARES;
+        return isShare ? request.rights().checkCluster(CLUSTER_ACTION) : ErrorCode.NONE;
     }
 
     @Override
@@ -121,7 +134,7 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         private List<Coordinator> find() {
             FindCoordinatorRequest body = request.body();
             return keys(body, request.version()).stream()
-                    .map(key -> FindCoordinatorHandler.this.find(body.keyType(), key))
+                    .map(key -> FindCoordinatorHandler.this.find(body.keyType(), key, request.rights()))
                     .toList();
         }
     }
@@ -130,10 +143,16 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         return version < FIRST_VERSION_WITH_SEVERAL ? List.of(request.key()) : request.coordinatorKeys();
     }
 
-    private Coordinator find(byte kind, String key) {
+    private Coordinator find(byte kind, String key, Rights rights) {
         return switch (kind) {
-            case GROUP -> find(key, groups, TopicName.CONSUMER_OFFSETS);
-            case TRANSACTION -> find(key, transactions, TopicName.TRANSACTION_STATE);
+            case GROUP ->
+                rights.refuses(DESCRIBE, ResourceKind.GROUP, key)
+                        ? refused(key, ErrorCode.GROUP_AUTHORIZATION_FAILED)
+                        : find(key, groups, TopicName.CONSUMER_OFFSETS);
+            case TRANSACTION ->
+                rights.refuses(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, key)
+                        ? refused(key, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
+                        : find(key, transactions, TopicName.TRANSACTION_STATE);
             default -> refused(key, ErrorCode.INVALID_REQUEST);
         };
     }

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.coordinator.group.MemberIdentity;
@@ -26,6 +29,11 @@ public final class HeartbeatHandler extends RequestHandler<HeartbeatRequest, Hea
     HeartbeatHandler(CoordinatorRuntime<GroupShard> groups) {
         super(ApiKey.HEARTBEAT, HeartbeatRequest.TYPE);
         this.groups = groups;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<HeartbeatRequest, HeartbeatResponse> request) {
+        return request.rights().check(READ, GROUP, request.body().groupId());
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.coordinator.group.JoinAnswer;
@@ -41,6 +44,11 @@ public final class JoinGroupHandler extends RequestHandler<JoinGroupRequest, Joi
     JoinGroupHandler(CoordinatorRuntime<GroupShard> groups) {
         super(ApiKey.JOIN_GROUP, JoinGroupRequest.TYPE);
         this.groups = groups;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<JoinGroupRequest, JoinGroupResponse> request) {
+        return request.rights().check(READ, GROUP, request.body().groupId());
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.coordinator.group.LeavingMember;
@@ -33,6 +36,11 @@ public final class LeaveGroupHandler extends RequestHandler<LeaveGroupRequest, L
     LeaveGroupHandler(CoordinatorRuntime<GroupShard> groups) {
         super(ApiKey.LEAVE_GROUP, LeaveGroupRequest.TYPE);
         this.groups = groups;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<LeaveGroupRequest, LeaveGroupResponse> request) {
+        return request.rights().check(READ, GROUP, request.body().groupId());
     }
 
     @Override

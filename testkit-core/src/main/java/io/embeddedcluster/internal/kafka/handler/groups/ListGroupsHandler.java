@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupDescription;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
@@ -41,9 +44,11 @@ public final class ListGroupsHandler extends RequestHandler<ListGroupsRequest, L
             return;
         }
         ListGroupsRequest body = request.body();
+        boolean seesAll = request.rights().allowsOnCluster(DESCRIBE);
         request.respond(response(ErrorCode.NONE)
                 .groups(groups.all().stream()
                         .flatMap(shard -> shard.describeAll().stream())
+                        .filter(group -> seesAll || request.rights().allows(DESCRIBE, GROUP, group.groupId()))
                         .filter(group -> isWanted(body.statesFilter(), group.state()))
                         .filter(group ->
                                 isWanted(body.typesFilter(), group.type().kafkaName()))

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.CommittedOffset;
@@ -56,9 +59,15 @@ public final class OffsetCommitHandler extends RequestHandler<OffsetCommitReques
     }
 
     @Override
+    protected ErrorCode authorize(Request<OffsetCommitRequest, OffsetCommitResponse> request) {
+        return request.rights().check(READ, GROUP, request.body().groupId());
+    }
+
+    @Override
     public void handle(Request<OffsetCommitRequest, OffsetCommitResponse> request) {
         OffsetCommitRequest body = request.body();
-        NamedPartitions named = new NamedPartitions(image.get(), request.version() >= FIRST_VERSION_WITH_TOPIC_IDS);
+        NamedPartitions named =
+                new NamedPartitions(image.get(), request.version() >= FIRST_VERSION_WITH_TOPIC_IDS, request.rights());
         SortedMap<TopicPartition, CommittedOffset> wanted = new TreeMap<>();
         body.topics()
                 .forEach(topic -> topic.partitions()

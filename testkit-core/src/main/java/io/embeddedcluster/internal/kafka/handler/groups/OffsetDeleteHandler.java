@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DELETE;
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
@@ -36,6 +41,11 @@ public final class OffsetDeleteHandler extends RequestHandler<OffsetDeleteReques
     }
 
     @Override
+    protected ErrorCode authorize(Request<OffsetDeleteRequest, OffsetDeleteResponse> request) {
+        return request.rights().check(DELETE, GROUP, request.body().groupId());
+    }
+
+    @Override
     public void handle(Request<OffsetDeleteRequest, OffsetDeleteResponse> request) {
         OffsetDeleteRequest body = request.body();
         if (body.groupId().isEmpty()) {
@@ -47,9 +57,12 @@ public final class OffsetDeleteHandler extends RequestHandler<OffsetDeleteReques
         body.topics()
                 .forEach(topic -> topic.partitions().forEach(partition -> {
                     TopicPartition named = new TopicPartition(topic.name(), partition.partitionIndex());
+                    ErrorCode error = request.rights().check(READ, TOPIC, topic.name());
                     results.put(
                             named,
-                            known.partition(named).isPresent() ? ErrorCode.NONE : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+                            error == ErrorCode.NONE && known.partition(named).isEmpty()
+                                    ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
+                                    : error);
                 }));
         groups.shardOf(body.groupId())
                 .ifPresentOrElse(

@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.CommittedOffset;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
@@ -78,10 +83,13 @@ public final class OffsetFetchHandler extends RequestHandler<OffsetFetchRequest,
                     request.respond(OffsetFetchResponses.of(Arrays.asList(found), version));
                 }
             });
+            if (request.rights().refuses(DESCRIBE, GROUP, group.groupId())) {
+                done.accept(refused(group, ErrorCode.GROUP_AUTHORIZATION_FAILED, version));
+                continue;
+            }
             groups.shardOf(group.groupId())
                     .ifPresentOrElse(
-                            shard ->
-                                    fetch(shard.offsets(), group, request.body().requireStable(), version, done),
+                            shard -> fetch(shard.offsets(), group, request, done),
                             error -> done.accept(refused(group, error, version)));
         }
     }
@@ -89,20 +97,20 @@ public final class OffsetFetchHandler extends RequestHandler<OffsetFetchRequest,
     private void fetch(
             OffsetStore offsets,
             OffsetFetchRequestGroup group,
-            boolean requireStable,
-            short version,
+            Request<OffsetFetchRequest, OffsetFetchResponse> request,
             Consumer<OffsetFetchResponseGroup> done) {
+        short version = request.version();
         ErrorCode error = offsets.checkFetch(group.groupId(), group.memberId(), group.memberEpoch());
         if (error != ErrorCode.NONE) {
             done.accept(refused(group, error, version));
             return;
         }
         // Read at the same time as the offsets: a transaction that ends later has not changed them.
-        Set<TopicPartition> unstable = requireStable ? offsets.pending(group.groupId()) : Set.of();
+        Set<TopicPartition> unstable = request.body().requireStable() ? offsets.pending(group.groupId()) : Set.of();
         offsets.fetch(
                 group.groupId(),
                 result -> done.accept(result.<OffsetFetchResponseGroup>fold(
-                        committed -> answer(group, committed, unstable, version),
+                        committed -> answer(group, committed, unstable, version, request.rights()),
                         refusal -> refused(group, refusal, version))));
     }
 
@@ -123,16 +131,17 @@ public final class OffsetFetchHandler extends RequestHandler<OffsetFetchRequest,
             OffsetFetchRequestGroup group,
             SortedMap<TopicPartition, CommittedOffset> committed,
             Set<TopicPartition> unstable,
-            short version) {
+            short version,
+            Rights rights) {
         MetadataImage known = image.get();
         List<OffsetFetchRequestTopics> topics = group.topics();
         return new OffsetFetchResponseGroup()
                 .groupId(group.groupId())
                 .topics(
                         topics == null
-                                ? all(known, committed, unstable, version)
+                                ? all(known, committed, unstable, version, rights)
                                 : topics.stream()
-                                        .map(topic -> wanted(known, topic, committed, unstable, version))
+                                        .map(topic -> wanted(known, topic, committed, unstable, version, rights))
                                         .toList());
     }
 
@@ -141,7 +150,8 @@ public final class OffsetFetchHandler extends RequestHandler<OffsetFetchRequest,
             OffsetFetchRequestTopics topic,
             SortedMap<TopicPartition, CommittedOffset> committed,
             Set<TopicPartition> unstable,
-            short version) {
+            short version,
+            Rights rights) {
         String name = version < FIRST_VERSION_WITH_TOPIC_IDS
                 ? topic.name()
                 : image.topic(topic.topicId()).map(TopicImage::name).orElse(null);
@@ -153,6 +163,9 @@ public final class OffsetFetchHandler extends RequestHandler<OffsetFetchRequest,
                             if (name == null) {
                                 return partition(index, NONE).errorCode(ErrorCode.UNKNOWN_TOPIC_ID.code());
                             }
+                            if (rights.refuses(DESCRIBE, TOPIC, name)) {
+                                return partition(index, NONE).errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
+                            }
                             TopicPartition partition = new TopicPartition(name, index);
                             return offset(partition, committed, unstable);
                         })
@@ -163,11 +176,13 @@ public final class OffsetFetchHandler extends RequestHandler<OffsetFetchRequest,
             MetadataImage image,
             SortedMap<TopicPartition, CommittedOffset> committed,
             Set<TopicPartition> unstable,
-            short version) {
+            short version,
+            Rights rights) {
         SortedMap<String, OffsetFetchResponseTopics> topics = new TreeMap<>();
         committed.forEach((partition, offset) -> {
             Optional<TopicImage> known = image.topic(partition.topic());
-            if (version < FIRST_VERSION_WITH_TOPIC_IDS || known.isPresent()) {
+            if ((version < FIRST_VERSION_WITH_TOPIC_IDS || known.isPresent())
+                    && rights.allows(DESCRIBE, TOPIC, partition.topic())) {
                 topics.computeIfAbsent(partition.topic(), name -> {
                             OffsetFetchResponseTopics topic = new OffsetFetchResponseTopics();
                             known.ifPresent(found -> topic.topicId(found.topicId()));

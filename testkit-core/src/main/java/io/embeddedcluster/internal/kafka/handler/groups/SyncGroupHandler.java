@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.coordinator.group.MemberIdentity;
@@ -43,6 +46,8 @@ public final class SyncGroupHandler extends RequestHandler<SyncGroupRequest, Syn
         boolean lacksProtocol = body.protocolType() == null || body.protocolName() == null;
         if (request.version() >= FIRST_VERSION_WITH_PROTOCOL && lacksProtocol) {
             request.respond(refusal(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
+        } else if (request.rights().refuses(READ, GROUP, body.groupId())) {
+            request.respond(refusal(ErrorCode.GROUP_AUTHORIZATION_FAILED));
         } else if (body.groupId().isEmpty()) {
             request.respond(refusal(ErrorCode.INVALID_GROUP_ID));
         } else {

@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.groups;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.Operation.WRITE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.CommittedOffset;
@@ -71,9 +76,18 @@ public final class TxnOffsetCommitHandler extends RequestHandler<TxnOffsetCommit
     }
 
     @Override
+    protected ErrorCode authorize(Request<TxnOffsetCommitRequest, TxnOffsetCommitResponse> request) {
+        ErrorCode error =
+                request.rights().check(WRITE, TRANSACTIONAL_ID, request.body().transactionalId());
+        return error == ErrorCode.NONE
+                ? request.rights().check(READ, GROUP, request.body().groupId())
+                : error;
+    }
+
+    @Override
     public void handle(Request<TxnOffsetCommitRequest, TxnOffsetCommitResponse> request) {
         TxnOffsetCommitRequest body = request.body();
-        NamedPartitions named = named(request.version());
+        NamedPartitions named = named(request);
         Consumer<ErrorCode> refuse = request.later(error ->
                 request.respond(response(body, named, partition -> known(error, request.version()))));
         if (wanted(body, named).isEmpty() || body.groupId().isEmpty()) {
@@ -122,14 +136,14 @@ public final class TxnOffsetCommitHandler extends RequestHandler<TxnOffsetCommit
         };
     }
 
-    private NamedPartitions named(short version) {
-        return new NamedPartitions(image.get(), version >= FIRST_VERSION_WITH_TOPIC_IDS);
+    private NamedPartitions named(Request<?, ?> request) {
+        return new NamedPartitions(image.get(), request.version() >= FIRST_VERSION_WITH_TOPIC_IDS, request.rights());
     }
 
     /** Looks up the topics again, because they may have been deleted while the transaction coordinator was asked. */
     private void commit(Request<TxnOffsetCommitRequest, TxnOffsetCommitResponse> request, GroupShard shard) {
         TxnOffsetCommitRequest body = request.body();
-        NamedPartitions named = named(request.version());
+        NamedPartitions named = named(request);
         shard.offsets()
                 .commitInTransaction(
                         body.groupId(),

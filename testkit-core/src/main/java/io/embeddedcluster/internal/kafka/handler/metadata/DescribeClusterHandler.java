@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.handler.metadata;
 
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -39,7 +40,7 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
     public void handle(Request<DescribeClusterRequest, DescribeClusterResponse> request) {
         byte endpointType = request.body().endpointType();
         if (endpointType == BROKERS) {
-            request.respond(describe(image.get(), request.body()));
+            request.respond(describe(image.get(), request.body(), request.rights()));
         } else if (endpointType == CONTROLLERS) {
             request.respond(refuse(
                     ErrorCode.MISMATCHED_ENDPOINT_TYPE, "This is a broker, and the request asks for controllers."));
@@ -58,14 +59,15 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
         return new DescribeClusterResponse().errorCode(error.code()).errorMessage(message);
     }
 
-    private static DescribeClusterResponse describe(MetadataImage image, DescribeClusterRequest request) {
+    private static DescribeClusterResponse describe(
+            MetadataImage image, DescribeClusterRequest request, Rights rights) {
         DescribeClusterResponse response = new DescribeClusterResponse()
                 .clusterId(image.clusterId())
                 .controllerId(image.isAlive(image.controllerId()) ? image.controllerId() : MetadataImage.NO_CONTROLLER)
                 .clusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
-                                ? AuthorizedOperations.ALL_OF_THE_CLUSTER
-                                : AuthorizedOperations.NOT_REQUESTED);
+                                ? rights.operationsOnCluster()
+                                : Rights.NOT_REQUESTED);
         image.brokers()
                 .values()
                 .forEach(broker -> response.brokers()

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.metadata;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -42,6 +44,11 @@ public final class DescribeQuorumHandler extends RequestHandler<DescribeQuorumRe
     DescribeQuorumHandler(Ensemble ensemble) {
         super(ApiKey.DESCRIBE_QUORUM, DescribeQuorumRequest.TYPE);
         this.ensemble = ensemble;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<DescribeQuorumRequest, DescribeQuorumResponse> request) {
+        return request.rights().checkCluster(DESCRIBE);
     }
 
     @Override

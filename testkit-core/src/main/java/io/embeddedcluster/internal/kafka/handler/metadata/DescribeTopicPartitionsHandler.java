@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.metadata;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
@@ -12,6 +16,7 @@ import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeTopicPartitionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeTopicPartitionsResponse;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -65,7 +70,22 @@ public final class DescribeTopicPartitionsHandler
             return;
         }
         int limit = Math.max(1, Math.min(MAX_PARTITIONS, body.responsePartitionLimit()));
-        request.respond(page(image.get(), names, cursor, limit, !all));
+        Rights rights = request.rights();
+        List<String> hidden = names.stream()
+                .filter(name -> all ? !rights.allows(DESCRIBE, TOPIC, name) : rights.refuses(DESCRIBE, TOPIC, name))
+                .toList();
+        names.removeAll(new TreeSet<>(hidden));
+        DescribeTopicPartitionsResponse response = page(image.get(), names, cursor, limit, !all);
+        response.topics()
+                .forEach(topic -> topic.topicAuthorizedOperations(
+                        rights.operationsOn(TOPIC, Objects.requireNonNull(topic.name()))));
+        if (!all) {
+            hidden.forEach(name -> response.topics()
+                    .add(new DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic()
+                            .name(name)
+                            .errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())));
+        }
+        request.respond(response);
     }
 
     @Override
@@ -124,16 +144,14 @@ public final class DescribeTopicPartitionsHandler
                 .errorCode(TopicName.errorIfMissing(name).code())
                 .name(name)
                 .topicId(Uuid.ZERO)
-                .isInternal(TopicName.isInternal(name))
-                .topicAuthorizedOperations(AuthorizedOperations.ALL_OF_A_TOPIC);
+                .isInternal(TopicName.isInternal(name));
     }
 
     private static DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic topic(TopicImage topic) {
         return new DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic()
                 .name(topic.name())
                 .topicId(topic.topicId())
-                .isInternal(TopicName.isInternal(topic.name()))
-                .topicAuthorizedOperations(AuthorizedOperations.ALL_OF_A_TOPIC);
+                .isInternal(TopicName.isInternal(topic.name()));
     }
 
     private static DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponsePartition partition(

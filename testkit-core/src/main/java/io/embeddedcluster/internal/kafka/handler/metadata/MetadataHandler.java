@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.metadata;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
@@ -42,16 +46,20 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
 
     private final Supplier<MetadataImage> image;
     private final Function<String, ErrorCode> autoCreation;
+    private final boolean createsTopics;
 
     /**
      * Makes the handler.
      *
-     * @param autoCreation creates a missing topic if the configs allow that, and returns the error for the client until the topic exists
+     * @param autoCreation creates a missing topic, and returns the error for the client until the topic exists
+     * @param createsTopics whether the configs allow this
      */
-    public MetadataHandler(Supplier<MetadataImage> image, Function<String, ErrorCode> autoCreation) {
+    public MetadataHandler(
+            Supplier<MetadataImage> image, Function<String, ErrorCode> autoCreation, boolean createsTopics) {
         super(ApiKey.METADATA, MetadataRequest.TYPE);
         this.image = image;
         this.autoCreation = autoCreation;
+        this.createsTopics = createsTopics;
     }
 
     @Override
@@ -59,7 +67,7 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         if (request.version() < 12 && namesTopicsById(request.body())) {
             request.respond(refuseAll(request.body(), ErrorCode.INVALID_REQUEST));
         } else {
-            request.respond(describe(image.get(), request.version(), request.body()));
+            request.respond(describe(image.get(), request.version(), request.body(), request.rights()));
         }
     }
 
@@ -85,19 +93,22 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         return response;
     }
 
-    private MetadataResponse describe(MetadataImage image, short version, MetadataRequest request) {
+    private MetadataResponse describe(MetadataImage image, short version, MetadataRequest request, Rights rights) {
         MetadataResponse response = new MetadataResponse()
                 .clusterId(image.clusterId())
                 .controllerId(image.isAlive(image.controllerId()) ? image.controllerId() : MetadataImage.NO_CONTROLLER);
         image.brokers().values().forEach(broker -> response.brokers().add(describe(broker)));
-        response.topics().addAll(topics(image, version, request));
+        response.topics().addAll(topics(image, version, request, rights));
         if (request.includeClusterAuthorizedOperations()) {
-            response.clusterAuthorizedOperations(AuthorizedOperations.ALL_OF_THE_CLUSTER);
+            response.clusterAuthorizedOperations(rights.operationsOnCluster());
         }
         if (request.includeTopicAuthorizedOperations()) {
-            response.topics().stream()
-                    .filter(topic -> topic.name() != null)
-                    .forEach(topic -> topic.topicAuthorizedOperations(AuthorizedOperations.ALL_OF_A_TOPIC));
+            for (MetadataResponse.MetadataResponseTopic topic : response.topics()) {
+                String name = topic.name();
+                if (name != null && topic.errorCode() != ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+                    topic.topicAuthorizedOperations(rights.operationsOn(TOPIC, name));
+                }
+            }
         }
         return response;
     }
@@ -111,10 +122,14 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
     }
 
     private List<MetadataResponse.MetadataResponseTopic> topics(
-            MetadataImage image, short version, MetadataRequest request) {
+            MetadataImage image, short version, MetadataRequest request, Rights rights) {
         List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
         if (request.topics() == null || (version == 0 && request.topics().isEmpty())) {
-            image.topics().values().forEach(topic -> topics.add(describe(image, version, topic)));
+            for (TopicImage topic : image.topics().values()) {
+                if (rights.allows(DESCRIBE, TOPIC, topic.name())) {
+                    topics.add(describe(image, version, topic));
+                }
+            }
             return topics;
         }
         Set<Uuid> ids = new LinkedHashSet<>();
@@ -128,23 +143,32 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         }
         for (Uuid id : ids) {
             topics.add(image.topic(id)
-                    .map(topic -> describe(image, version, topic))
+                    .map(topic -> rights.refuses(DESCRIBE, TOPIC, topic.name())
+                            ? absent(null, id, ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+                            : describe(image, version, topic))
                     .orElseGet(() -> absent(null, id, ErrorCode.UNKNOWN_TOPIC_ID)));
         }
         // If a request names one topic by id, all its topics are taken by id.
         if (ids.isEmpty()) {
             for (String name : names) {
-                topics.add(image.topic(name)
-                        .map(topic -> describe(image, version, topic))
-                        .orElseGet(() -> absent(
-                                name,
-                                Uuid.ZERO,
-                                request.allowAutoTopicCreation()
-                                        ? autoCreation.apply(name)
-                                        : TopicName.errorIfMissing(name))));
+                topics.add(
+                        rights.refuses(DESCRIBE, TOPIC, name)
+                                ? absent(name, Uuid.ZERO, ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+                                        .isInternal(false)
+                                : image.topic(name)
+                                        .map(topic -> describe(image, version, topic))
+                                        .orElseGet(() -> absent(name, Uuid.ZERO, missing(name, request, rights))));
             }
         }
         return topics;
+    }
+
+    /** Returns the error for a topic that does not exist, and creates it if client and broker want this. */
+    private ErrorCode missing(String name, MetadataRequest request, Rights rights) {
+        if (!createsTopics || !request.allowAutoTopicCreation()) {
+            return TopicName.errorIfMissing(name);
+        }
+        return rights.refusesCreation(name) ? ErrorCode.TOPIC_AUTHORIZATION_FAILED : autoCreation.apply(name);
     }
 
     private static MetadataResponse.MetadataResponseTopic absent(@Nullable String name, Uuid id, ErrorCode error) {

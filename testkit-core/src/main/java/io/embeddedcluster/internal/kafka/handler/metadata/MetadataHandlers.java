@@ -36,7 +36,7 @@ public record MetadataHandlers(
         // ApiVersions shows the handlers of all groups, including groups that register later.
         dispatcher.register(new ApiVersionsHandler(dispatcher, () -> image.get().clusterId(), nodeId, features));
         dispatcher.register(new UpdateFeaturesHandler(features));
-        dispatcher.register(new MetadataHandler(image, autoCreation));
+        dispatcher.register(new MetadataHandler(image, autoCreation, config.isAutoCreateTopicsEnabled()));
         dispatcher.register(new DescribeClusterHandler(image));
         dispatcher.register(new DescribeTopicPartitionsHandler(image));
         dispatcher.register(new DescribeQuorumHandler(new Ensemble(host, quorum)));

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.metadata;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
@@ -35,6 +37,11 @@ public final class UpdateFeaturesHandler extends RequestHandler<UpdateFeaturesRe
     UpdateFeaturesHandler(List<BrokerFeature> features) {
         super(ApiKey.UPDATE_FEATURES, UpdateFeaturesRequest.TYPE);
         this.features = List.copyOf(features);
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<UpdateFeaturesRequest, UpdateFeaturesResponse> request) {
+        return request.rights().checkCluster(ALTER);
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.embeddedcluster.internal.kafka.handler.partitions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
+
 import io.embeddedcluster.internal.kafka.controller.Reassignments;
 import io.embeddedcluster.internal.kafka.controller.ReplicaTarget;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.AlterPartitionReassignmentsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterPartitionReassignmentsResponse;
@@ -37,6 +40,12 @@ public final class AlterPartitionReassignmentsHandler
                 AlterPartitionReassignmentsResponse.TYPE,
                 forwarding);
         this.reassignments = reassignments;
+    }
+
+    @Override
+    protected ErrorCode authorize(
+            Request<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> request) {
+        return request.rights().checkCluster(ALTER);
     }
 
     @Override

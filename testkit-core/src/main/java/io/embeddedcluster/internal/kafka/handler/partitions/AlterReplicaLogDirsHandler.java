@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.partitions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
+
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
@@ -35,6 +37,11 @@ public final class AlterReplicaLogDirsHandler
         this.logDir = logDir;
         this.image = image;
         this.replicas = replicas;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> request) {
+        return request.rights().checkCluster(ALTER);
     }
 
     @Override

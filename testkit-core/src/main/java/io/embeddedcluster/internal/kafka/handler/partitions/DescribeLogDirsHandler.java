@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.partitions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.replication.HostedReplicas;
@@ -38,6 +40,11 @@ public final class DescribeLogDirsHandler extends RequestHandler<DescribeLogDirs
         super(ApiKey.DESCRIBE_LOG_DIRS, DescribeLogDirsRequest.TYPE);
         this.logDir = logDir;
         this.replicas = replicas;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<DescribeLogDirsRequest, DescribeLogDirsResponse> request) {
+        return request.rights().checkCluster(DESCRIBE);
     }
 
     @Override

@@ -1,10 +1,13 @@
 package io.embeddedcluster.internal.kafka.handler.partitions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
+
 import io.embeddedcluster.internal.kafka.controller.ElectionType;
 import io.embeddedcluster.internal.kafka.controller.LeaderElections;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.ElectLeadersRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ElectLeadersRequest.TopicPartitions;
@@ -46,6 +49,11 @@ public final class ElectLeadersHandler extends ControllerRequestHandler<ElectLea
         super(ApiKey.ELECT_LEADERS, ElectLeadersRequest.TYPE, ElectLeadersResponse.TYPE, forwarding);
         this.image = image;
         this.elections = elections;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<ElectLeadersRequest, ElectLeadersResponse> request) {
+        return request.rights().checkCluster(ALTER);
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.embeddedcluster.internal.kafka.handler.partitions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.ListPartitionReassignmentsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ListPartitionReassignmentsRequest.ListPartitionReassignmentsTopics;
@@ -36,6 +39,12 @@ public final class ListPartitionReassignmentsHandler
                 ListPartitionReassignmentsResponse.TYPE,
                 forwarding);
         this.image = image;
+    }
+
+    @Override
+    protected ErrorCode authorize(
+            Request<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse> request) {
+        return request.rights().checkCluster(DESCRIBE);
     }
 
     @Override

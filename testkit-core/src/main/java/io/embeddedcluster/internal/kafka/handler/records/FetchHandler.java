@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.CLUSTER_ACTION;
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -98,7 +103,13 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
         int maxBytes = Math.min(body.maxBytes(), maxBytesOfAll);
         PendingFetch pending = new PendingFetch(
                 request, context, params, reader, image, Math.min(body.minBytes(), maxBytes), maxBytes);
-        context.forEach((key, fetch) -> resolve(key, fetch, usesTopicIds, context, pending));
+        context.forEach((key, fetch) -> {
+            if (isRefused(request.rights(), params, key, usesTopicIds)) {
+                pending.refuse(key, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            } else {
+                resolve(key, fetch, usesTopicIds, context, pending);
+            }
+        });
         List<TopicPartition> partitions = pending.partitions();
         if (!IsolationLevel.isKnown(body.isolationLevel()) && !partitions.isEmpty()) {
             request.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
@@ -154,6 +165,18 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
         } else {
             pending.include(key, new TopicPartition(topic.get().name(), key.partition()), fetch);
         }
+    }
+
+    /** Returns whether the sender lacks the right to fetch a partition. An unknown topic id has its own error. */
+    private boolean isRefused(Rights rights, FetchParams params, FetchKey key, boolean usesTopicIds) {
+        if (rights == Rights.ALL) {
+            return false;
+        }
+        if (params.isFromFollower()) {
+            return rights.checkCluster(CLUSTER_ACTION) != ErrorCode.NONE;
+        }
+        String topic = usesTopicIds ? image.get().topicsById().get(key.topicId()) : key.topic();
+        return topic != null && rights.refuses(READ, TOPIC, topic);
     }
 
     private static Map<FetchKey, PartitionFetch> requested(FetchRequest body) {

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.replica.FoundOffset;
@@ -63,12 +66,16 @@ public final class ListOffsetsHandler extends RequestHandler<ListOffsetsRequest,
             for (ListOffsetsPartition partition : topic.partitions()) {
                 TopicPartition topicPartition = new TopicPartition(topic.name(), partition.partitionIndex());
                 if (answered.add(topicPartition)) {
+                    ErrorCode error = request.rights().check(DESCRIBE, TOPIC, topic.name());
+                    if (error == ErrorCode.NONE && twice.contains(topicPartition)) {
+                        error = ErrorCode.INVALID_REQUEST;
+                    }
                     answers.computeIfAbsent(topic.name(), name -> new ListOffsetsTopicResponse().name(name))
                             .partitions()
                             .add(
-                                    twice.contains(topicPartition)
-                                            ? refuse(partition, ErrorCode.INVALID_REQUEST)
-                                            : answer(topicPartition, partition, request));
+                                    error == ErrorCode.NONE
+                                            ? answer(topicPartition, partition, request)
+                                            : refuse(partition, error));
                 }
             }
         }

@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.CLUSTER_ACTION;
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.replica.Replica;
@@ -37,7 +41,14 @@ public final class OffsetForLeaderEpochHandler
         for (OffsetForLeaderTopic topic : request.body().topics()) {
             OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult result =
                     new OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult().topic(topic.topic());
-            topic.partitions().forEach(partition -> result.partitions().add(answer(topic.topic(), partition)));
+            boolean isRefused = !request.rights().allowsOnCluster(CLUSTER_ACTION)
+                    && request.rights().refuses(DESCRIBE, TOPIC, topic.topic());
+            topic.partitions()
+                    .forEach(partition -> result.partitions()
+                            .add(
+                                    isRefused
+                                            ? refusal(partition, ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+                                            : answer(topic.topic(), partition)));
             response.topics().add(result);
         }
         request.respond(response);
@@ -50,14 +61,17 @@ public final class OffsetForLeaderEpochHandler
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult result =
                     new OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult().topic(topic.topic());
-            topic.partitions()
-                    .forEach(partition -> result.partitions()
-                            .add(new OffsetForLeaderEpochResponse.EpochEndOffset()
-                                    .partition(partition.partition())
-                                    .errorCode(error.code())));
+            topic.partitions().forEach(partition -> result.partitions().add(refusal(partition, error)));
             response.topics().add(result);
         }
         return Optional.of(response);
+    }
+
+    private static OffsetForLeaderEpochResponse.EpochEndOffset refusal(
+            OffsetForLeaderPartition partition, ErrorCode error) {
+        return new OffsetForLeaderEpochResponse.EpochEndOffset()
+                .partition(partition.partition())
+                .errorCode(error.code());
     }
 
     private OffsetForLeaderEpochResponse.EpochEndOffset answer(String topic, OffsetForLeaderPartition partition) {

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DELETE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.replication.DelayedOperation;
@@ -29,8 +32,11 @@ final class PendingDeletion implements DelayedOperation {
                 .forEach(topic -> topic.partitions()
                         .forEach(partition -> offsets.put(
                                 new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset())));
-        offsets.forEach(
-                (topicPartition, offset) -> deletions.put(topicPartition, deleter.delete(topicPartition, offset)));
+        offsets.forEach((topicPartition, offset) -> deletions.put(
+                topicPartition,
+                request.rights().refuses(DELETE, TOPIC, topicPartition.topic())
+                        ? RecordDeletion.refused(ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+                        : deleter.delete(topicPartition, offset)));
     }
 
     Collection<TopicPartition> partitions() {

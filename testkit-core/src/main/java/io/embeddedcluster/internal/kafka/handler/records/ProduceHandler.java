@@ -1,6 +1,11 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.WRITE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionVerifier;
 import io.embeddedcluster.internal.kafka.log.AppendResult.Rejected;
@@ -92,15 +97,17 @@ public final class ProduceHandler extends RequestHandler<ProduceRequest, Produce
 
     @Override
     public void handle(Request<ProduceRequest, ProduceResponse> request) {
-        refusalOfAll(request.body()).ifPresentOrElse(request::refuse, () -> serve(request));
+        refusalOfAll(request.body(), request.rights()).ifPresentOrElse(request::refuse, () -> serve(request));
     }
 
-    private static Optional<ErrorCode> refusalOfAll(ProduceRequest request) {
+    private static Optional<ErrorCode> refusalOfAll(ProduceRequest request, Rights rights) {
         try {
             boolean isTransactional = request.topicData().stream()
                     .flatMap(topic -> topic.partitionData().stream())
                     .anyMatch(partition -> ProducedRecords.beginTransactionally(partition.records()));
-            return isTransactional && request.transactionalId() == null
+            String transactionalId = request.transactionalId();
+            return isTransactional
+                            && (transactionalId == null || rights.refuses(WRITE, TRANSACTIONAL_ID, transactionalId))
                     ? Optional.of(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
                     : Optional.empty();
         } catch (RecordFormatException e) {
@@ -119,7 +126,7 @@ public final class ProduceHandler extends RequestHandler<ProduceRequest, Produce
         for (TopicProduceData topic : request.body().topicData()) {
             for (PartitionProduceData partition : topic.partitionData()) {
                 PartitionProduceResponse answer = pending.answer(topic, partition);
-                find(topic, partition.index(), request.version() >= 13)
+                find(topic, partition.index(), request.version() >= 13, request.rights())
                         .ifPresentOrElse(
                                 found -> ProducedRecords.parse(partition.records(), request.version())
                                         .match(
@@ -175,11 +182,14 @@ public final class ProduceHandler extends RequestHandler<ProduceRequest, Produce
         return Optional.of(response);
     }
 
-    private Result<TopicPartition> find(TopicProduceData topic, int partition, boolean byId) {
+    private Result<TopicPartition> find(TopicProduceData topic, int partition, boolean byId, Rights rights) {
         Optional<TopicImage> known =
                 byId ? image.get().topic(topic.topicId()) : image.get().topic(topic.name());
         if (known.isEmpty() && byId) {
             return new Result.Refused<>(ErrorCode.UNKNOWN_TOPIC_ID);
+        }
+        if (rights.refuses(WRITE, TOPIC, byId ? known.get().name() : topic.name())) {
+            return new Result.Refused<>(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         }
         return known.filter(found -> found.partition(partition).isPresent())
                 .<Result<TopicPartition>>map(found -> new Result.Present<>(new TopicPartition(found.name(), partition)))

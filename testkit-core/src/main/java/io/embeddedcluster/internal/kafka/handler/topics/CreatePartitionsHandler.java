@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.topics;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.controller.TopicAlterer;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -42,15 +46,18 @@ public final class CreatePartitionsHandler extends RequestHandler<CreatePartitio
                         .add(topic));
         request.respondToEach(
                 List.copyOf(byName.values()),
-                (List<CreatePartitionsTopic> named, Consumer<CreatePartitionsTopicResult> done) ->
-                        addPartitions(named, validateOnly, result -> done.accept(result(named.get(0), result))),
+                (List<CreatePartitionsTopic> named, Consumer<CreatePartitionsTopicResult> done) -> addPartitions(
+                        named, validateOnly, request.rights(), result -> done.accept(result(named.get(0), result))),
                 results -> new CreatePartitionsResponse().results(results));
     }
 
-    private void addPartitions(List<CreatePartitionsTopic> named, boolean validateOnly, Consumer<ApiError> callback) {
+    private void addPartitions(
+            List<CreatePartitionsTopic> named, boolean validateOnly, Rights rights, Consumer<ApiError> callback) {
         CreatePartitionsTopic topic = named.get(0);
         if (named.size() > 1) {
             callback.accept(new ApiError(ErrorCode.INVALID_REQUEST, "Duplicate topic name."));
+        } else if (rights.refuses(ALTER, TOPIC, topic.name())) {
+            callback.accept(new ApiError(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
         } else {
             alterer.addPartitions(topic.name(), topic.count(), assignments(topic), validateOnly, callback);
         }

@@ -1,8 +1,13 @@
 package io.embeddedcluster.internal.kafka.handler.topics;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE_CONFIGS;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.controller.NewTopic;
 import io.embeddedcluster.internal.kafka.controller.NewTopicResult;
 import io.embeddedcluster.internal.kafka.controller.TopicAdmin;
+import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -17,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Creates topics, if this broker is the controller.
@@ -47,11 +53,29 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
     @Override
     public void handle(Request<CreateTopicsRequest, CreateTopicsResponse> request) {
         CreateTopicsRequest body = request.body();
+        List<NewTopic> allowed = new ArrayList<>();
+        List<NewTopicResult> refused = new ArrayList<>();
+        for (CreatableTopic topic : body.topics()) {
+            if (request.rights().refusesCreation(topic.name()) && isNamedOnce(topic, body)) {
+                refused.add(new NewTopicResult.Refused(
+                        topic.name(), new ApiError(ErrorCode.TOPIC_AUTHORIZATION_FAILED, "Authorization failed.")));
+            } else {
+                allowed.add(newTopic(topic));
+            }
+        }
         topicAdmin.createTopics(
-                body.topics().stream().map(CreateTopicsHandler::newTopic).toList(),
+                allowed,
                 body.validateOnly(),
                 Duration.ofMillis(body.timeoutMs()),
-                request.later(results -> request.respond(response(results))));
+                request.later(results -> request.respond(response(results, refused, request.rights()))));
+    }
+
+    /** A topic that is named twice is refused for this reason, whatever the rights are. */
+    private static boolean isNamedOnce(CreatableTopic topic, CreateTopicsRequest request) {
+        return request.topics().stream()
+                        .filter(other -> other.name().equals(topic.name()))
+                        .count()
+                == 1;
     }
 
     private static NewTopic newTopic(CreatableTopic topic) {
@@ -67,14 +91,24 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
                         .toList());
     }
 
-    private static CreateTopicsResponse response(List<NewTopicResult> results) {
+    private static CreateTopicsResponse response(
+            List<NewTopicResult> results, List<NewTopicResult> refused, Rights rights) {
         CreateTopicsResponse response = new CreateTopicsResponse();
-        results.forEach(result ->
-                response.topics().add(result.fold(CreateTopicsHandler::created, CreateTopicsHandler::refused)));
+        Stream.concat(results.stream(), refused.stream())
+                .forEach(result -> response.topics()
+                        .add(result.fold(topic -> created(topic, rights), CreateTopicsHandler::refused)));
         return response;
     }
 
-    private static CreatableTopicResult created(NewTopicResult.Created topic) {
+    private static CreatableTopicResult created(NewTopicResult.Created topic, Rights rights) {
+        if (!rights.allows(DESCRIBE_CONFIGS, TOPIC, topic.name())) {
+            // KIP-525: the topic is created, but the client does not learn its settings.
+            return new CreatableTopicResult()
+                    .name(topic.name())
+                    .topicId(topic.topicId())
+                    .errorMessage(null)
+                    .topicConfigErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
+        }
         List<CreatableTopicConfigs> configs = new ArrayList<>();
         topic.config().forEach((name, value) -> {
             if (value.text() != null) {

@@ -1,8 +1,16 @@
 package io.embeddedcluster.internal.kafka.handler.topics;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DELETE;
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.controller.TopicAdmin;
 import io.embeddedcluster.internal.kafka.controller.TopicDeletionResult;
 import io.embeddedcluster.internal.kafka.controller.TopicReference;
+import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.TopicImage;
+import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -13,8 +21,11 @@ import io.embeddedcluster.internal.kafka.wire.message.DeleteTopicsResponse;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteTopicsResponse.DeletableTopicResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Deletes topics, if this broker is the controller. Other brokers answer NOT_CONTROLLER.
@@ -31,19 +42,52 @@ import java.util.Optional;
 public final class DeleteTopicsHandler extends RequestHandler<DeleteTopicsRequest, DeleteTopicsResponse> {
 
     private final TopicAdmin topicAdmin;
+    private final Supplier<MetadataImage> image;
 
-    public DeleteTopicsHandler(TopicAdmin topicAdmin) {
+    public DeleteTopicsHandler(TopicAdmin topicAdmin, Supplier<MetadataImage> image) {
         super(ApiKey.DELETE_TOPICS, DeleteTopicsRequest.TYPE);
         this.topicAdmin = topicAdmin;
+        this.image = image;
     }
 
     @Override
     public void handle(Request<DeleteTopicsRequest, DeleteTopicsResponse> request) {
         DeleteTopicsRequest body = request.body();
+        List<TopicReference> named = references(body);
+        List<TopicReference> allowed = new ArrayList<>();
+        List<TopicDeletionResult> refused = new ArrayList<>();
+        for (TopicReference topic : named) {
+            // A topic that is named twice is refused for this reason, whatever the rights are.
+            refusal(topic, request.rights())
+                    .filter(unused -> Collections.frequency(named, topic) == 1)
+                    .ifPresentOrElse(refused::add, () -> allowed.add(topic));
+        }
         topicAdmin.deleteTopics(
-                references(body),
+                allowed,
                 Duration.ofMillis(body.timeoutMs()),
-                request.later(results -> request.respond(response(results, request.version()))));
+                request.later(results -> request.respond(response(
+                        Stream.concat(results.stream(), refused.stream()).toList(), request.version()))));
+    }
+
+    /** A client without the right to describe a topic learns neither whether it exists, nor the name that belongs to an id. */
+    private Optional<TopicDeletionResult> refusal(TopicReference topic, Rights rights) {
+        String name = topic.nameOrNull();
+        boolean isById = !topic.topicId().equals(Uuid.ZERO);
+        if (rights.allowsOnCluster(DELETE) || (name != null && isById)) {
+            return Optional.empty();
+        }
+        ApiError error = new ApiError(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
+        if (name == null) {
+            return image.get()
+                    .topic(topic.topicId())
+                    .map(TopicImage::name)
+                    .filter(found -> rights.refuses(DELETE, TOPIC, found))
+                    .map(found -> new TopicDeletionResult(
+                            rights.allows(DESCRIBE, TOPIC, found) ? found : null, topic.topicId(), error));
+        }
+        boolean isRefused = (image.get().topic(name).isPresent() && rights.refuses(DELETE, TOPIC, name))
+                || rights.refuses(DESCRIBE, TOPIC, name);
+        return isRefused ? Optional.of(new TopicDeletionResult(name, Uuid.ZERO, error)) : Optional.empty();
     }
 
     private static List<TopicReference> references(DeleteTopicsRequest body) {

@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.Operation.WRITE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.GROUP;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.ProducerIdentity;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionShard;
@@ -48,6 +53,15 @@ public final class AddOffsetsToTxnHandler extends RequestHandler<AddOffsetsToTxn
         this.transactions = transactions;
         this.topicCreator = topicCreator;
         this.delayed = delayed;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<AddOffsetsToTxnRequest, AddOffsetsToTxnResponse> request) {
+        ErrorCode error =
+                request.rights().check(WRITE, TRANSACTIONAL_ID, request.body().transactionalId());
+        return error == ErrorCode.NONE
+                ? request.rights().check(READ, GROUP, request.body().groupId())
+                : error;
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.CLUSTER_ACTION;
+import static io.embeddedcluster.internal.kafka.acl.Operation.WRITE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.ProducerIdentity;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionShard;
@@ -17,7 +23,9 @@ import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnResponse
 import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnResult;
 import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,12 +56,20 @@ public final class AddPartitionsToTxnHandler
     }
 
     @Override
+    protected ErrorCode authorize(Request<AddPartitionsToTxnRequest, AddPartitionsToTxnResponse> request) {
+        // Only brokers send the later versions.
+        return request.version() >= FIRST_VERSION_WITH_SEVERAL
+                ? request.rights().checkCluster(CLUSTER_ACTION)
+                : request.rights().check(WRITE, TRANSACTIONAL_ID, request.body().v3AndBelowTransactionalId());
+    }
+
+    @Override
     public void handle(Request<AddPartitionsToTxnRequest, AddPartitionsToTxnResponse> request) {
         short version = request.version();
         request.respondToEach(
                 transactions(request.body(), version),
                 (AddPartitionsToTxnTransaction transaction, Consumer<AddPartitionsToTxnResult> done) ->
-                        add(transaction, version, done),
+                        add(transaction, version, request.rights(), done),
                 results -> response(results, version));
     }
 
@@ -68,20 +84,27 @@ public final class AddPartitionsToTxnHandler
                 .topics(body.v3AndBelowTopics()));
     }
 
-    private void add(AddPartitionsToTxnTransaction wanted, short version, Consumer<AddPartitionsToTxnResult> answer) {
+    private void add(
+            AddPartitionsToTxnTransaction wanted,
+            short version,
+            Rights rights,
+            Consumer<AddPartitionsToTxnResult> answer) {
         TreeSet<TopicPartition> partitions = new TreeSet<>();
         for (AddPartitionsToTxnTopic topic : wanted.topics()) {
             topic.partitions().forEach(partition -> partitions.add(new TopicPartition(topic.name(), partition)));
         }
         MetadataImage known = image.get();
-        boolean hasUnknown = partitions.stream()
-                .anyMatch(partition -> known.partition(partition).isEmpty());
-        if (hasUnknown) {
-            answer.accept(result(
-                    wanted,
-                    partition -> known.partition(partition).isEmpty()
-                            ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                            : ErrorCode.OPERATION_NOT_ATTEMPTED));
+        Map<TopicPartition, ErrorCode> refused = new TreeMap<>();
+        for (TopicPartition partition : partitions) {
+            if (version < FIRST_VERSION_WITH_SEVERAL && rights.refuses(WRITE, TOPIC, partition.topic())) {
+                refused.put(partition, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            } else if (known.partition(partition).isEmpty()) {
+                refused.put(partition, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            }
+        }
+        if (!refused.isEmpty()) {
+            answer.accept(
+                    result(wanted, partition -> refused.getOrDefault(partition, ErrorCode.OPERATION_NOT_ATTEMPTED)));
             return;
         }
         ProducerIdentity producer = new ProducerIdentity(wanted.producerId(), wanted.producerEpoch());

@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.READ;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.log.ActiveProducer;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -41,12 +45,17 @@ public final class DescribeProducersHandler
 
     @Override
     public void handle(Request<DescribeProducersRequest, DescribeProducersResponse> request) {
-        MetadataImage known = image.get();
-        request.respond(response(
-                request.body(),
-                partition -> known.topic(partition.topic()).isPresent()
-                        ? reader.producersOf(partition)
-                        : ActiveProducers.refused(TopicName.errorIfMissing(partition.topic()))));
+        request.respond(response(request.body(), partition -> producersOf(partition, request.rights())));
+    }
+
+    private ActiveProducers producersOf(TopicPartition partition, Rights rights) {
+        String topic = partition.topic();
+        if (TopicName.complaint(topic).isEmpty() && rights.refuses(READ, TOPIC, topic)) {
+            return ActiveProducers.refused(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+        }
+        return image.get().topic(topic).isPresent()
+                ? reader.producersOf(partition)
+                : ActiveProducers.refused(TopicName.errorIfMissing(topic));
     }
 
     private static DescribeProducersResponse response(

@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
+import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.Transaction;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionShard;
@@ -37,14 +42,16 @@ public final class DescribeTransactionsHandler
     public void handle(Request<DescribeTransactionsRequest, DescribeTransactionsResponse> request) {
         List<TransactionState> states = new ArrayList<>();
         for (String id : request.body().transactionalIds()) {
-            if (id.isEmpty()) {
+            if (request.rights().refuses(DESCRIBE, TRANSACTIONAL_ID, id)) {
+                states.add(refused(id, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
+            } else if (id.isEmpty()) {
                 states.add(refused(id, ErrorCode.INVALID_REQUEST));
             } else {
                 states.add(transactions
                         .shardOf(id)
                         .<TransactionState>fold(
                                 shard -> shard.find(id)
-                                        .map(DescribeTransactionsHandler::state)
+                                        .map(transaction -> state(transaction, request.rights()))
                                         .orElseGet(() -> refused(id, ErrorCode.TRANSACTIONAL_ID_NOT_FOUND)),
                                 error -> refused(id, error)));
             }
@@ -52,13 +59,14 @@ public final class DescribeTransactionsHandler
         request.respond(new DescribeTransactionsResponse().transactionStates(states));
     }
 
-    private static TransactionState state(Transaction transaction) {
+    private static TransactionState state(Transaction transaction, Rights rights) {
         TreeMap<String, TopicData> topics = new TreeMap<>();
         transaction
                 .partitions()
                 .forEach(partition -> topics.computeIfAbsent(partition.topic(), name -> new TopicData().topic(name))
                         .partitions()
                         .add(partition.partition()));
+        topics.keySet().removeIf(topic -> !rights.allows(DESCRIBE, TOPIC, topic));
         return new TransactionState()
                 .transactionalId(transaction.transactionalId())
                 .transactionState(transaction.status().kafkaName())

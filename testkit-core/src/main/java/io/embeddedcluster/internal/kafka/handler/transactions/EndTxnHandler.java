@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.WRITE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.ProducerIdentity;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionShard;
@@ -32,6 +35,11 @@ public final class EndTxnHandler extends RequestHandler<EndTxnRequest, EndTxnRes
     EndTxnHandler(CoordinatorRuntime<TransactionShard> transactions) {
         super(ApiKey.END_TXN, EndTxnRequest.TYPE);
         this.transactions = transactions;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<EndTxnRequest, EndTxnResponse> request) {
+        return request.rights().check(WRITE, TRANSACTIONAL_ID, request.body().transactionalId());
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.WRITE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.ProducerIdentity;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionShard;
@@ -41,6 +44,14 @@ public final class InitProducerIdHandler extends RequestHandler<InitProducerIdRe
         super(ApiKey.INIT_PRODUCER_ID, InitProducerIdRequest.TYPE);
         this.producerIds = producerIds;
         this.transactions = transactions;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<InitProducerIdRequest, InitProducerIdResponse> request) {
+        String transactionalId = request.body().transactionalId();
+        return transactionalId == null
+                ? request.rights().checkIdempotence()
+                : request.rights().check(WRITE, TRANSACTIONAL_ID, transactionalId);
     }
 
     @Override

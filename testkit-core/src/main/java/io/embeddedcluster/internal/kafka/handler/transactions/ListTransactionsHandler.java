@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TRANSACTIONAL_ID;
+
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.Transaction;
@@ -62,8 +65,9 @@ public final class ListTransactionsHandler extends RequestHandler<ListTransactio
                         .toList())
                 .transactionStates(transactions.all().stream()
                         .flatMap(shard -> shard.all().values().stream())
-                        .filter(transaction ->
-                                isWanted(transaction, body) && pattern.get().matches(transaction.transactionalId()))
+                        .filter(transaction -> isWanted(transaction, body)
+                                && pattern.get().matches(transaction.transactionalId())
+                                && request.rights().allows(DESCRIBE, TRANSACTIONAL_ID, transaction.transactionalId()))
                         .map(transaction -> new TransactionState()
                                 .transactionalId(transaction.transactionalId())
                                 .producerId(transaction.producer().id())

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.handler.transactions;
 
+import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
+import static io.embeddedcluster.internal.kafka.acl.Operation.CLUSTER_ACTION;
+
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.log.TransactionMarker;
@@ -36,6 +39,14 @@ public final class WriteTxnMarkersHandler extends RequestHandler<WriteTxnMarkers
         this.clock = clock;
         this.groups = groups;
         this.appender = appender;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<WriteTxnMarkersRequest, WriteTxnMarkersResponse> request) {
+        // An administrator sends this request to abort a transaction that hangs.
+        return request.rights().allowsOnCluster(CLUSTER_ACTION)
+                ? ErrorCode.NONE
+                : request.rights().checkCluster(ALTER);
     }
 
     @Override

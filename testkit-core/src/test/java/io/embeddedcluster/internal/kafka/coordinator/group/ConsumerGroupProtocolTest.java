@@ -282,7 +282,8 @@ class ConsumerGroupProtocolTest {
                 null,
                 pattern,
                 null,
-                Assignment.NONE));
+                Assignment.NONE,
+                name -> true));
     }
 
     private HeartbeatAnswer beat(String memberId, int epoch, @Nullable Assignment owned) {

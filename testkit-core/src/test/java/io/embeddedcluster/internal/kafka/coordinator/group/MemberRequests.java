@@ -33,7 +33,8 @@ final class MemberRequests {
                 topic == null ? null : new TreeSet<>(List.of(topic)),
                 null,
                 null,
-                owned);
+                owned,
+                name -> true);
     }
 
     /**

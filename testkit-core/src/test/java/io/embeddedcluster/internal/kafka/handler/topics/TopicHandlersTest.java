@@ -497,7 +497,8 @@ final class TopicHandlersTest {
             MessageType<R> responseType,
             Consumer<R> callback) {
         RequestDispatcher dispatcher = new RequestDispatcher(broker.host(), id -> Optional.empty());
-        new TopicHandlers(broker.controller().topicAdmin(), broker.topicAlterer()).registerOn(dispatcher);
+        new TopicHandlers(broker.controller().topicAdmin(), broker.topicAlterer(), broker::image)
+                .registerOn(dispatcher);
         RecordedStream client = new RecordedStream(response -> {
             callback.accept(response.read(api, (short) version, responseType));
             return "answered";
