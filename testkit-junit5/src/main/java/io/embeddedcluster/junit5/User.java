@@ -16,4 +16,10 @@ public @interface User {
 
     /** {@return the user's password} */
     String password();
+
+    /**
+     * Returns the user's rights, such as {@code read topic orders}. If any user has ACLs, the brokers check the rights of all clients, and a
+     * user without ACLs may do nothing. {@link io.embeddedcluster.Users#grant} describes the form.
+     */
+    String[] acls() default {};
 }

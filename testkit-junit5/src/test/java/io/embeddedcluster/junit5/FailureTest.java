@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
 import java.io.IOException;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -117,6 +120,29 @@ class FailureTest {
                         .all()
                         .get();
             }
+        }
+    }
+
+    /** Kafka's exception does not say which right is missing. */
+    @Test
+    void theReportNamesAMissingRight() {
+        assertThat(printed(failuresOf(MissingRightTestCase.class).get(0)))
+                .contains("client shop was refused: no right to WRITE topic orders");
+    }
+
+    @EmbeddedCluster(
+            topics = @Topic(name = "orders"),
+            security = SecurityProtocol.SASL_PLAINTEXT,
+            users =
+                    @User(
+                            name = "shop",
+                            password = "secret",
+                            acls = {"read topic orders", "write topic offers"}))
+    static class MissingRightTestCase {
+
+        @Test
+        void fails(KafkaProducer<String, String> shop) throws Exception {
+            shop.send(new ProducerRecord<>("orders", "a coat")).get();
         }
     }
 

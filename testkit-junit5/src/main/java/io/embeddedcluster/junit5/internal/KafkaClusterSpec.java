@@ -82,7 +82,7 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
                 KeyValues.parse("brokerConfig", annotation.brokerConfig()),
                 KeyValues.parse("quorumConfig", annotation.quorumConfig()),
                 annotation.kafkaVersion(),
-                new ClientAccess(annotation.security().name(), passwords(annotation.users())),
+                new ClientAccess(annotation.security().name(), passwords(annotation.users()), acls(annotation.users())),
                 annotation.seed() != 0 ? annotation.seed() : unlessSaid.seed(),
                 0,
                 0);
@@ -130,6 +130,16 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
         return passwords;
     }
 
+    private static Map<String, List<String>> acls(User... users) {
+        Map<String, List<String>> acls = new LinkedHashMap<>();
+        for (User user : users) {
+            if (user.acls().length > 0) {
+                acls.put(user.name(), List.of(user.acls()));
+            }
+        }
+        return acls;
+    }
+
     private static int said(int number, int otherwise) {
         return number == EmbeddedCluster.CONFIGURED ? otherwise : number;
     }
@@ -163,6 +173,7 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
             }
             topics.forEach(builder::topic);
             plan.access().users().forEach(builder::user);
+            plan.access().acls().forEach((user, acls) -> acls.forEach(acl -> builder.acl(user, acl)));
             plan.brokerConfig().forEach(builder::brokerConfig);
             plan.quorumConfig().forEach(builder::quorumConfig);
             return new KafkaHandle(builder.start());
