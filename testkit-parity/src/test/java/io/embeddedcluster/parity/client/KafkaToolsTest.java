@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.SecurityProtocol;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +88,32 @@ class KafkaToolsTest {
     private String aboutPartition(String topic, String what) throws IOException {
         String json = "{\"version\":1,\"partitions\":[{\"topic\":\"" + topic + "\",\"partition\":0," + what + "}]}";
         return Files.writeString(directory.resolve("partitions.json"), json).toString();
+    }
+
+    @Test
+    void aclsAreAddedListedAndRemoved() throws Exception {
+        String acls = PACKAGE + "AclCommand";
+        try (Cluster guarded = Cluster.builder()
+                        .security(SecurityProtocol.SASL_PLAINTEXT)
+                        .user("admin", "boss")
+                        .user("shop", "secret")
+                        .acl("admin", "alter cluster")
+                        .start();
+                KafkaTools guardedTools = new KafkaTools(guarded.bootstrapServers())) {
+            Path settings = directory.resolve("admin.properties");
+            try (Writer file = Files.newBufferedWriter(settings)) {
+                guarded.clientProperties("admin").store(file, null);
+            }
+            String login = "--command-config " + settings;
+
+            guardedTools.run(acls, login + " --add --allow-principal User:shop --consumer --topic orders --group shop");
+            assertThat(guarded.users().acls("shop"))
+                    .containsExactly("describe topic orders", "read group shop", "read topic orders");
+            assertThat(guardedTools.run(acls, login + " --list --group shop"))
+                    .contains("principal=User:shop, host=*, operation=READ, permissionType=ALLOW");
+            guardedTools.run(acls, login + " --remove --force --topic orders");
+            assertThat(guarded.users().acls("shop")).containsExactly("read group shop");
+        }
     }
 
     @Test

@@ -36,6 +36,8 @@ final class FuzzedApis {
                 new FuzzedDescribeQuorum(),
                 new FuzzedUpdateFeatures(),
                 new FuzzedDescribeAcls(),
+                new FuzzedCreateAcls(),
+                new FuzzedDeleteAcls(),
                 new FuzzedDescribeClientQuotas(),
                 new FuzzedDescribeUserScramCredentials(),
                 new FuzzedCreatePartitions(),
