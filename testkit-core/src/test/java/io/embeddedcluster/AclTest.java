@@ -106,7 +106,7 @@ class AclTest {
                     .until(() -> billing.poll(LIMIT).count() == 1);
 
             cluster.users().revoke("billing", "read group billing");
-            assertThatThrownBy(billing::commitSync).isInstanceOf(GroupAuthorizationException.class);
+            assertThatThrownBy(() -> billing.poll(LIMIT)).isInstanceOf(GroupAuthorizationException.class);
             cluster.users().grant("billing", "read group billing");
         }
     }

@@ -28,6 +28,7 @@ import io.embeddedcluster.internal.kafka.handler.partitions.PartitionHandlers;
 import io.embeddedcluster.internal.kafka.handler.records.RecordHandlers;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
+import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
@@ -97,6 +98,7 @@ public final class BrokerNode {
     private final CoordinatorRuntime<GroupShard> groups;
     private final CoordinatorRuntime<TransactionShard> transactions;
     private final RequestDispatcher dispatcher;
+    private final ScramStore credentials;
     private final @Nullable AclStore acls;
     private final ReceivedMetrics receivedMetrics = new ReceivedMetrics();
     private final RequestMemory requestMemory = new RequestMemory();
@@ -171,8 +173,12 @@ public final class BrokerNode {
         TransactionVerifier verifier = new TransactionVerifier(watcher::image, peers);
         dispatcher = new RequestDispatcher(host, id -> watcher.image().topic(id).map(TopicImage::name));
         dispatcher.imitate(spec.release());
-        dispatcher.requireLogin(spec.login());
-        acls = spec.config().hasAuthorizer() ? new AclStore(host, tree, this::aclsRead) : null;
+        credentials = new ScramStore(host, tree, spec.login().users());
+        if (!spec.login().mechanisms().isEmpty()) {
+            credentials.watch(this::securityRead);
+        }
+        dispatcher.requireLogin(spec.login().with(credentials));
+        acls = spec.config().hasAuthorizer() ? new AclStore(host, tree, this::securityRead) : null;
         if (acls != null) {
             dispatcher.requireRights(new Authorizer(host, spec.config(), acls::all));
         }
@@ -184,7 +190,7 @@ public final class BrokerNode {
                 new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
                 new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
                 new TopicHandlers(controller.topicAdmin(), new TopicAlterer(host, tree, watcher), image),
-                new ClientHandlers(host, spec.config(), image, receivedMetrics, acls),
+                new ClientHandlers(host, spec.config(), image, receivedMetrics, credentials, acls),
                 new PartitionHandlers(
                         host,
                         nodeId,
@@ -267,7 +273,7 @@ public final class BrokerNode {
         }
     }
 
-    private void aclsRead() {
+    private void securityRead() {
         if (phase == Phase.REGISTERING) {
             imageChanged(watcher.image());
         }
@@ -275,6 +281,7 @@ public final class BrokerNode {
 
     private void imageChanged(MetadataImage image) {
         boolean isReady = registrar.isRegistered()
+                && !credentials.isLoading()
                 && (acls == null || acls.isLoaded())
                 && image.isAlive(spec.nodeId())
                 && !image.clusterId().isEmpty();

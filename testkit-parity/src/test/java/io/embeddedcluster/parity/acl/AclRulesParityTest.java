@@ -236,6 +236,52 @@ class AclRulesParityTest {
                 "filters:" + each(EVERY_ACL, Stream.of("operation:16", "operation:3", "operation:1")));
     }
 
+    /** This test is here because a real broker needs seconds to start. */
+    @Test
+    void scramCredentialsAreAlteredAndDescribedInTheSameWay() throws Exception {
+        String valid = "mechanism:1,iterations:4096,salt:s,saltedPassword:p";
+        String describe =
+                "users:[{name:a},{name:b},{name:c},{name:d},{name:e},{name:f},{name:g},{name:h},{name:i},{name:j},{name:k},{name:k}]";
+        for (String request : List.of(
+                "upsertions:"
+                        + each(
+                                valid,
+                                Stream.of(
+                                        "name:a",
+                                        "name:b,mechanism:2,iterations:16384",
+                                        "name:''",
+                                        "name:c,iterations:4095",
+                                        "name:d,iterations:16385",
+                                        "name:e,mechanism:0",
+                                        "name:f,mechanism:3",
+                                        "name:g,salt:''",
+                                        "name:h,saltedPassword:''",
+                                        "name:i",
+                                        "name:i,mechanism:2",
+                                        "name:j,iterations:1",
+                                        "name:j",
+                                        "name:k")),
+                "upsertions:"
+                        + each(
+                                valid,
+                                Stream.of(
+                                        "name:a,mechanism:2",
+                                        "name:b,mechanism:2,iterations:5000",
+                                        "name:c",
+                                        "name:c,iterations:1")),
+                "deletions:"
+                        + each(
+                                "mechanism:1",
+                                Stream.of("name:a", "name:b", "name:c", "name:''", "name:e,mechanism:0", "name:k"))
+                        + ",upsertions:" + each(valid, Stream.of("name:c", "name:k")),
+                "deletions:" + each("mechanism:2", Stream.of("name:a", "name:b", "name:b")))) {
+            compare(ADMIN, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, 0, request);
+            real.catchUp();
+            assertThat(compare(ADMIN, ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, describe))
+                    .contains("iterations=");
+        }
+    }
+
     /** Few values, so that ACLs, filters and requests often concern one another. The numbers are the codes of the protocol. */
     private record Draws(Random random) {
 

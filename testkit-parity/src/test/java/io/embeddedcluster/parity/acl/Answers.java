@@ -22,7 +22,7 @@ final class Answers {
     private static final Pattern DECIDED =
             Pattern.compile(".*authorized_operations|name|topic|topic_name|topic_id|group_id|key"
                     + "|transactional_id|resource_.*|pattern_type|principal|operation|permission_type|partition_index|num_partitions"
-                    + "|replication_factor|committed_offset");
+                    + "|replication_factor|committed_offset|user|mechanism|iterations");
 
     /** Lists that depend on the server, and not on rights. The answer shows only whether they are empty. */
     private static final Set<String> OF_THE_SERVER = Set.of("configs", "config_resources", "nodes", "active_producers");

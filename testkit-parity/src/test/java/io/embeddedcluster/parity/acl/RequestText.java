@@ -5,6 +5,7 @@ import com.google.gson.JsonParser;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class RequestText {
             case "short" -> json.getAsShort();
             case "int", "Integer" -> json.getAsInt();
             case "long" -> json.getAsLong();
+            case "byte[]" -> json.getAsString().getBytes(StandardCharsets.UTF_8);
             case "Uuid" -> Uuid.fromString(json.getAsString());
             case "BaseRecords" -> records(json.getAsString().equals("transactional"));
             default -> json.getAsString();

@@ -40,6 +40,7 @@ final class FuzzedApis {
                 new FuzzedDeleteAcls(),
                 new FuzzedDescribeClientQuotas(),
                 new FuzzedDescribeUserScramCredentials(),
+                new FuzzedAlterUserScramCredentials(),
                 new FuzzedCreatePartitions(),
                 new FuzzedDeleteRecords(),
                 FuzzedDescribeConfigs.ofTopics(),

@@ -87,6 +87,7 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
                     LIST_CONFIG_RESOURCES,
                     DESCRIBE_CLIENT_QUOTAS,
                     DESCRIBE_USER_SCRAM_CREDENTIALS,
+                    ALTER_USER_SCRAM_CREDENTIALS,
                     UPDATE_FEATURES,
                     DESCRIBE_CLUSTER -> EnumSet.of(Subject.CLIENT_ID);
         };

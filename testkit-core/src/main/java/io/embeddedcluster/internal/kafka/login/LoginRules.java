@@ -5,7 +5,9 @@ import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a broker demands of its clients.
@@ -15,17 +17,19 @@ import java.util.Optional;
  * @param lifetime how long a login counts; zero if it counts as long as the connection
  * @param refusalDelay how long a client waits until it learns that its login has failed
  * @param acceptsRepeatedNonces whether a client may repeat its own nonce, against RFC 5802
+ * @param credentials what the broker knows for SCRAM; null until a broker uses these rules
  */
 public record LoginRules(
         Users users,
         List<SaslMechanism> mechanisms,
         Duration lifetime,
         Duration refusalDelay,
-        boolean acceptsRepeatedNonces) {
+        boolean acceptsRepeatedNonces,
+        @Nullable ScramStore credentials) {
 
     /** Clients need no login. */
     public static final LoginRules NONE =
-            new LoginRules(new Users(Map.of()), List.of(), Duration.ZERO, Duration.ZERO, false);
+            new LoginRules(new Users(Map.of()), List.of(), Duration.ZERO, Duration.ZERO, false, null);
 
     /** Copies the list. */
     public LoginRules {
@@ -39,7 +43,17 @@ public record LoginRules(
                 SaslMechanism.enabled(config),
                 Duration.ofMillis(config.longValue("connections.max.reauth.ms")),
                 Duration.ofMillis(config.intValue("connection.failed.authentication.delay.ms")),
-                release.acceptsRepeatedNonces());
+                release.acceptsRepeatedNonces(),
+                null);
+    }
+
+    /** Returns these rules for the broker that has this store. */
+    public LoginRules with(ScramStore store) {
+        return new LoginRules(users, mechanisms, lifetime, refusalDelay, acceptsRepeatedNonces, store);
+    }
+
+    Optional<ScramCredential> credential(String user, ScramHash hash) {
+        return Objects.requireNonNull(credentials).credential(user, hash);
     }
 
     Optional<SaslMechanism> mechanism(String name) {

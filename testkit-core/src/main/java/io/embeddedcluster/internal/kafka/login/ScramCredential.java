@@ -13,17 +13,20 @@ import java.util.Arrays;
 record ScramCredential(byte[] salt, int iterations, byte[] storedKey, byte[] serverKey) {
 
     /** The fewest that Kafka accepts. */
-    private static final int ITERATIONS = 4_096;
+    static final int ITERATIONS = 4_096;
 
     private static final int SALT_BYTES = 16;
 
     /** The salt follows from the name, so that each broker has the same one. */
     static ScramCredential of(String user, String password, ScramHash hash) {
         byte[] salt = Arrays.copyOf(hash.hash(user.getBytes(StandardCharsets.UTF_8)), SALT_BYTES);
-        byte[] salted = hash.salt(password, salt, ITERATIONS);
+        return ofSalted(salt, ITERATIONS, hash.salt(password, salt, ITERATIONS), hash);
+    }
+
+    static ScramCredential ofSalted(byte[] salt, int iterations, byte[] salted, ScramHash hash) {
         return new ScramCredential(
                 salt,
-                ITERATIONS,
+                iterations,
                 hash.hash(hash.sign(salted, "Client Key".getBytes(StandardCharsets.UTF_8))),
                 hash.sign(salted, "Server Key".getBytes(StandardCharsets.UTF_8)));
     }

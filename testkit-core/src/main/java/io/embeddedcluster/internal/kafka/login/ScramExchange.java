@@ -49,8 +49,7 @@ final class ScramExchange implements SaslExchange {
         Matcher first = matched(FIRST, message);
         String name = decoded(first.group("user"));
         String authorization = first.group("authorization");
-        ScramCredential credential =
-                rules.users().find(name).orElseThrow(LoginRefusedException::new).credential(hash);
+        ScramCredential credential = rules.credential(name, hash).orElseThrow(LoginRefusedException::new);
         if (authorization != null && !decoded(authorization).equals(name)) {
             throw new LoginRefusedException(
                     "Authentication failed: Client requested an authorization id that is different from username");

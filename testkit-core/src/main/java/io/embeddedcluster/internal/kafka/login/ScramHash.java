@@ -4,6 +4,8 @@ import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.MessageDigest;
 import java.security.spec.InvalidKeySpecException;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -16,17 +18,28 @@ import javax.crypto.spec.SecretKeySpec;
  * @spec https://www.rfc-editor.org/rfc/rfc7677 RFC 7677: SCRAM-SHA-256
  */
 enum ScramHash {
-    SHA_256("SHA-256", "SHA256", 256),
-    SHA_512("SHA-512", "SHA512", 512);
+    SHA_256(1, "SHA-256", "SHA256", 256),
+    SHA_512(2, "SHA-512", "SHA512", 512);
 
+    private final byte code;
     private final String digest;
     private final String suffix;
     private final int bits;
 
-    ScramHash(String digest, String suffix, int bits) {
+    ScramHash(int code, String digest, String suffix, int bits) {
+        this.code = (byte) code;
         this.digest = digest;
         this.suffix = suffix;
         this.bits = bits;
+    }
+
+    /** Returns the hash function of the mechanism with this code in Kafka's protocol; empty if there is none. */
+    static Optional<ScramHash> of(byte code) {
+        return Stream.of(values()).filter(each -> each.code == code).findFirst();
+    }
+
+    byte code() {
+        return code;
     }
 
     /** The function H of RFC 5802. */

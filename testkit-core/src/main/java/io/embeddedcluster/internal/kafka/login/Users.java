@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Users {
 
     private final ConcurrentSkipListMap<String, User> all = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<String, Integer> revisions = new ConcurrentSkipListMap<>();
 
     /** Begins with these users; the key is the name, and the value is the password. */
     public Users(Map<String, String> passwords) {
@@ -32,11 +33,19 @@ public final class Users {
     /** Adds a user, or gives an existing user another password. */
     public void put(String name, String password) {
         all.put(name, new User(name, password));
+        revisions.merge(name, 1, Integer::sum);
     }
 
     /** Removes a user. Returns whether there was such a user. */
     public boolean remove(String name) {
-        return all.remove(name) != null;
+        boolean existed = all.remove(name) != null;
+        revisions.merge(name, 1, Integer::sum);
+        return existed;
+    }
+
+    /** Returns how often the test has added, changed or removed the user with this name since the start. */
+    int revision(String name) {
+        return revisions.getOrDefault(name, 0);
     }
 
     Optional<User> find(String name) {

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterConfigsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterPartitionReassignmentsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterReplicaLogDirsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.AlterUserScramCredentialsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ApiVersionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupDescribeRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupHeartbeatRequest;
@@ -151,6 +152,8 @@ public enum ApiKey {
     DESCRIBE_CLIENT_QUOTAS(DescribeClientQuotasRequest.TYPE),
     /** Returns the users with SCRAM credentials. */
     DESCRIBE_USER_SCRAM_CREDENTIALS(DescribeUserScramCredentialsRequest.TYPE),
+    /** Sets and deletes SCRAM credentials. */
+    ALTER_USER_SCRAM_CREDENTIALS(AlterUserScramCredentialsRequest.TYPE),
     /** Returns the voters and observers of the metadata quorum. */
     DESCRIBE_QUORUM(DescribeQuorumRequest.TYPE),
     /** Changes the levels of finalized features. */

@@ -57,6 +57,7 @@ class ErrorResponseTest {
                                 BrokerConfig.of(Map.of("client.telemetry.enable", "true")),
                                 null,
                                 null,
+                                null,
                                 null),
                         new ConfigHandlers(1, null, null, null),
                         new GroupHandlers(null, null, null, null, null, null, null, null),

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.kafka.handler.clients;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.acl.AclStore;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param config the broker's configs at its start
  * @param image supplies the broker's current view of the cluster
  * @param metrics stores the metrics that clients push
+ * @param credentials the credentials of users for SCRAM
  * @param acls the ACLs; null if the broker has no authorizer
  */
 public record ClientHandlers(
@@ -23,14 +25,17 @@ public record ClientHandlers(
         BrokerConfig config,
         Supplier<MetadataImage> image,
         ReceivedMetrics metrics,
-        @Nullable AclStore acls) implements HandlerGroup {
+        ScramStore credentials,
+        @Nullable AclStore acls)
+        implements HandlerGroup {
 
     @Override
     public void registerOn(RequestDispatcher dispatcher) {
         dispatcher.register(new DescribeAclsHandler(acls));
         dispatcher.register(new CreateAclsHandler(acls));
         dispatcher.register(new DeleteAclsHandler(acls));
-        dispatcher.register(new DescribeUserScramCredentialsHandler());
+        dispatcher.register(new DescribeUserScramCredentialsHandler(credentials));
+        dispatcher.register(new AlterUserScramCredentialsHandler(credentials));
         dispatcher.register(new DescribeClientQuotasHandler());
         if (config.booleanValue("client.telemetry.enable")) {
             TelemetryClients clients =

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.kafka.handler.clients;
 
 import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
 
+import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
@@ -9,14 +10,16 @@ import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsRequest.UserName;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsResponse;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsResponse.CredentialInfo;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Answers that no user has SCRAM credentials. A user in the request is not found, and a request without users gets an empty list.
+ * Returns the mechanisms and iterations of SCRAM credentials. A request without users asks for all users.
  *
  * <p>Served versions: 0 (Apache Kafka 4.4: 0).
  *
@@ -25,8 +28,11 @@ import java.util.Optional;
 public final class DescribeUserScramCredentialsHandler
         extends RequestHandler<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponse> {
 
-    DescribeUserScramCredentialsHandler() {
+    private final ScramStore credentials;
+
+    DescribeUserScramCredentialsHandler(ScramStore credentials) {
         super(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, DescribeUserScramCredentialsRequest.TYPE);
+        this.credentials = credentials;
     }
 
     @Override
@@ -37,19 +43,34 @@ public final class DescribeUserScramCredentialsHandler
 
     @Override
     public void handle(Request<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponse> request) {
-        List<UserName> users = request.body().users();
+        credentials.describe(request.later(read -> read.ifPresentOrElse(
+                all -> request.respond(response(request.body().users(), all)), request::refuse)));
+    }
+
+    private static DescribeUserScramCredentialsResponse response(
+            @Nullable List<UserName> users, Map<String, Map<Byte, Integer>> all) {
+        List<String> names = users == null || users.isEmpty()
+                ? List.copyOf(all.keySet())
+                : users.stream().map(UserName::name).toList();
         Map<String, ErrorCode> errors = new LinkedHashMap<>();
-        if (users != null) {
-            users.forEach(user -> errors.merge(
-                    user.name(), ErrorCode.RESOURCE_NOT_FOUND, (once, again) -> ErrorCode.DUPLICATE_RESOURCE));
-        }
-        request.respond(response(ErrorCode.NONE)
-                .results(errors.entrySet().stream()
-                        .map(entry -> new DescribeUserScramCredentialsResult()
-                                .user(entry.getKey())
-                                .errorCode(entry.getValue().code())
-                                .errorMessage(null))
-                        .toList()));
+        names.forEach(name -> errors.merge(
+                name,
+                all.containsKey(name) ? ErrorCode.NONE : ErrorCode.RESOURCE_NOT_FOUND,
+                (once, again) -> ErrorCode.DUPLICATE_RESOURCE));
+        DescribeUserScramCredentialsResponse response = response(ErrorCode.NONE);
+        errors.forEach((name, error) -> {
+            DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult()
+                    .user(name)
+                    .errorCode(error.code())
+                    .errorMessage(null);
+            if (error == ErrorCode.NONE) {
+                all.getOrDefault(name, Map.of())
+                        .forEach((mechanism, iterations) -> result.credentialInfos()
+                                .add(new CredentialInfo().mechanism(mechanism).iterations(iterations)));
+            }
+            response.results().add(result);
+        });
+        return response;
     }
 
     private static DescribeUserScramCredentialsResponse response(ErrorCode error) {

@@ -1,0 +1,199 @@
+package io.embeddedcluster.internal.kafka.znode;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.model.ApiError;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * One znode that each broker watches and can change. A broker that is cut off from the quorum keeps the old content, and cannot change it.
+ *
+ * <p>Threading: the broker's event loop.
+ *
+ * @param <T> the elements of the list that the znode contains; a missing znode is an empty list
+ */
+public final class WatchedZnode<T> implements ZnodeStore.Listener {
+
+    /** ZooKeeper closes the connection of a client that writes more than 1 MB. */
+    private static final int MAX_BYTES = 1_000_000;
+
+    /** An attempt fails only if another change succeeds at the same time. */
+    private static final int ATTEMPTS = 1_000;
+
+    private final Host host;
+    private final ZnodeStore tree;
+    private final String path;
+    private final Format<T> format;
+    private final Runnable whenRead;
+    private List<T> content = List.of();
+    private boolean isLoaded;
+
+    /**
+     * Begins to watch as soon as the broker is connected to the quorum.
+     *
+     * @param whenRead runs each time that the content has been read
+     */
+    public WatchedZnode(Host host, ZnodeStore tree, String path, Format<T> format, Runnable whenRead) {
+        this.host = host;
+        this.tree = tree;
+        this.path = path;
+        this.format = format;
+        this.whenRead = whenRead;
+        tree.listen(this);
+        if (tree.isConnected()) {
+            connected(false);
+        }
+    }
+
+    /** {@return the content that this broker knows} */
+    public List<T> content() {
+        return content;
+    }
+
+    /** {@return whether the content has been read} */
+    public boolean isLoaded() {
+        return isLoaded;
+    }
+
+    @Override
+    public void connected(boolean isNewSession) {
+        tree.watch(path);
+        tree.sync();
+        read(unused -> {});
+    }
+
+    @Override
+    public void changed(String changedPath, boolean isDeleted) {
+        if (changedPath.equals(path)) {
+            read(unused -> {});
+        }
+    }
+
+    /** Reads the content. The callback gets the znode; nothing if the connection is lost or the znode is malformed. */
+    private void read(Consumer<Optional<StoredZnode>> callback) {
+        tree.get(path, read -> {
+            if (!read.isOk() && read.outcome() != ZnodeOutcome.NO_NODE) {
+                callback.accept(Optional.empty());
+                return;
+            }
+            try {
+                content = read.isOk() ? parse(read.value().text()) : List.of();
+            } catch (JsonParseException | IllegalStateException | IllegalArgumentException malformed) {
+                host.journal().record("znode-malformed", "path=" + path + " " + malformed.getMessage());
+                callback.accept(Optional.empty());
+                return;
+            }
+            isLoaded = true;
+            whenRead.run();
+            callback.accept(Optional.of(read.isOk() ? read.value() : StoredZnode.ABSENT));
+        });
+    }
+
+    private List<T> parse(String text) {
+        List<T> elements = new ArrayList<>();
+        for (JsonElement each : JsonParser.parseString(text).getAsJsonArray()) {
+            elements.add(format.read(name -> field(each.getAsJsonObject(), name)));
+        }
+        return List.copyOf(elements);
+    }
+
+    private static String field(JsonObject object, String name) {
+        JsonElement value = object.get(name);
+        if (value == null || !value.isJsonPrimitive()) {
+            throw new JsonParseException("no value for " + name);
+        }
+        return value.getAsString();
+    }
+
+    /**
+     * Changes the newest content. If another broker changes it at the same time, the change starts again.
+     *
+     * @param change returns the next content; may be called several times
+     * @param callback gets the result once, and the content before the change. After a success, {@link #content} has the change
+     */
+    public void change(UnaryOperator<List<T>> change, BiConsumer<ApiError, List<T>> callback) {
+        attempt(change, ATTEMPTS, callback);
+    }
+
+    private void attempt(UnaryOperator<List<T>> change, int attemptsLeft, BiConsumer<ApiError, List<T>> callback) {
+        if (tree.isConnected()) {
+            tree.sync(); // without it, an old version could show that there is nothing to change
+        }
+        read(znode -> {
+            List<T> before = content;
+            BiConsumer<ErrorCode, String> refuse =
+                    (error, reason) -> callback.accept(new ApiError(error, path + " " + reason), before);
+            if (znode.isEmpty()) {
+                refuse.accept(ErrorCode.REQUEST_TIMED_OUT, "cannot be read now");
+                return;
+            }
+            List<T> next = List.copyOf(change.apply(before));
+            String text = text(next);
+            if (next.equals(before)) {
+                callback.accept(ApiError.NONE, before);
+            } else if (StoredZnode.bytes(text).length > MAX_BYTES) {
+                refuse.accept(
+                        ErrorCode.POLICY_VIOLATION,
+                        "cannot hold " + next.size() + " entries (expected: at most " + MAX_BYTES + " bytes)");
+            } else {
+                tree.write(List.of(replacement(znode.get(), text)), written -> {
+                    boolean isOvertaken = written.outcome() == ZnodeOutcome.BAD_VERSION
+                            || written.outcome() == ZnodeOutcome.NODE_EXISTS;
+                    if (written.isOk()) {
+                        content = next; // ZooKeeper answers in order, so no read has returned a newer version yet
+                        callback.accept(ApiError.NONE, before);
+                    } else if (isOvertaken && attemptsLeft > 1) {
+                        attempt(change, attemptsLeft - 1, callback);
+                    } else {
+                        refuse.accept(ErrorCode.REQUEST_TIMED_OUT, "cannot be written now: " + written.outcome());
+                    }
+                });
+            }
+        });
+    }
+
+    private String text(List<T> elements) {
+        JsonArray all = new JsonArray();
+        for (T element : elements) {
+            JsonObject fields = new JsonObject();
+            format.write(element, fields::addProperty);
+            all.add(fields);
+        }
+        return all.toString();
+    }
+
+    private ZnodeChange replacement(StoredZnode present, String text) {
+        return present.equals(StoredZnode.ABSENT)
+                ? ZnodeChange.create(path, text)
+                : ZnodeChange.put(path, text, present.version());
+    }
+
+    /**
+     * Translates between an element and its named fields. The znode contains a JSON array with one object for each element.
+     *
+     * @param <T> the element
+     */
+    public interface Format<T> {
+
+        /** Passes the name and the value of each field to the consumer. */
+        void write(T element, BiConsumer<String, String> fields);
+
+        /**
+         * Makes an element.
+         *
+         * @param fields returns the value of the field with this name
+         * @throws IllegalArgumentException if a value is not allowed
+         */
+        T read(UnaryOperator<String> fields);
+    }
+}
