@@ -69,7 +69,7 @@ final class Answers {
         }
         List<String> elements = Stream.of(list).map(Answers::shown).toList();
         boolean haveOnlyPositions =
-                name.equals("filter_results") || elements.stream().noneMatch(each -> each.contains(" "));
+                name.equals("filter_results") || elements.stream().allMatch(each -> each.matches("\\{error_code=\\w+}"));
         return (haveOnlyPositions ? elements : elements.stream().sorted().toList()).toString();
     }
 
