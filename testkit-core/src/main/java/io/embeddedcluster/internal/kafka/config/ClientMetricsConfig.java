@@ -62,11 +62,6 @@ public record ClientMetricsConfig(List<String> metrics, int intervalMillis, Map<
         return all.byName();
     }
 
-    /** {@return the definition of a config} */
-    public static Optional<ConfigDefinition> definition(String name) {
-        return Optional.ofNullable(BY_NAME.get(name));
-    }
-
     /**
      * Reads the configs of a subscription.
      *

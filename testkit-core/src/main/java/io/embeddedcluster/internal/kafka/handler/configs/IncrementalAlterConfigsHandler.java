@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.config.ConfigDefinition;
 import io.embeddedcluster.internal.config.ConfigType;
 import io.embeddedcluster.internal.config.InvalidConfigException;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
-import io.embeddedcluster.internal.kafka.config.ClientMetricsConfig;
 import io.embeddedcluster.internal.kafka.config.GroupConfig;
 import io.embeddedcluster.internal.kafka.config.TopicConfig;
 import io.embeddedcluster.internal.kafka.model.ApiError;
@@ -118,7 +117,8 @@ public final class IncrementalAlterConfigsHandler
         return switch (resourceType) {
             case ResourceType.TOPIC -> TopicConfig.definition(name);
             case ResourceType.GROUP -> GroupConfig.definition(name);
-            case ResourceType.CLIENT_METRICS -> ClientMetricsConfig.definition(name);
+            // Observed: broker 4.4 does not know that configs of client metrics are lists.
+            case ResourceType.CLIENT_METRICS -> Optional.empty();
             default -> BrokerConfig.definition(name);
         };
     }
