@@ -106,8 +106,10 @@ class AclTest {
                     .until(() -> billing.poll(LIMIT).count() == 1);
 
             cluster.users().revoke("billing", "read group billing");
-            // The classic consumer hides a refused heartbeat. The new one gives up its partitions, and then has nothing to commit.
-assertThatThrownBy(protocol.equals("classic") ? billing::commitSync : () -> billing.poll(LIMIT)).isInstanceOf(GroupAuthorizationException.class);
+            // The classic consumer hides a refused heartbeat. The new one gives up its partitions, and then has nothing
+            // to commit.
+            assertThatThrownBy(protocol.equals("classic") ? billing::commitSync : () -> billing.poll(LIMIT))
+                    .isInstanceOf(GroupAuthorizationException.class);
             cluster.users().grant("billing", "read group billing");
         }
     }

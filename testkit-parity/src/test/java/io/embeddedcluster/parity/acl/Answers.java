@@ -68,8 +68,8 @@ final class Answers {
             return "some";
         }
         List<String> elements = Stream.of(list).map(Answers::shown).toList();
-        boolean haveOnlyPositions =
-                name.equals("filter_results") || elements.stream().allMatch(each -> each.matches("\\{error_code=\\w+}"));
+        boolean haveOnlyPositions = name.equals("filter_results")
+                || elements.stream().allMatch(each -> each.matches("\\{error_code=\\w+}"));
         return (haveOnlyPositions ? elements : elements.stream().sorted().toList()).toString();
     }
 
