@@ -79,12 +79,15 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
                     LIST_GROUPS,
                     LIST_TRANSACTIONS,
                     DESCRIBE_ACLS,
+                    CREATE_ACLS,
+                    DELETE_ACLS,
                     DESCRIBE_CONFIGS,
                     ALTER_CONFIGS,
                     INCREMENTAL_ALTER_CONFIGS,
                     LIST_CONFIG_RESOURCES,
                     DESCRIBE_CLIENT_QUOTAS,
                     DESCRIBE_USER_SCRAM_CREDENTIALS,
+                    ALTER_USER_SCRAM_CREDENTIALS,
                     UPDATE_FEATURES,
                     DESCRIBE_CLUSTER -> EnumSet.of(Subject.CLIENT_ID);
         };

@@ -5,11 +5,14 @@ import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterConfigsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterPartitionReassignmentsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterReplicaLogDirsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.AlterUserScramCredentialsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ApiVersionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupDescribeRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.CreateAclsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.CreatePartitionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.CreateTopicsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DeleteAclsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteGroupsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteRecordsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteTopicsRequest;
@@ -117,6 +120,10 @@ public enum ApiKey {
     DELETE_RECORDS(DeleteRecordsRequest.TYPE),
     /** Returns the ACLs. */
     DESCRIBE_ACLS(DescribeAclsRequest.TYPE),
+    /** Adds ACLs. */
+    CREATE_ACLS(CreateAclsRequest.TYPE),
+    /** Deletes ACLs. */
+    DELETE_ACLS(DeleteAclsRequest.TYPE),
     /** Returns the configs of topics, brokers and other resources. */
     DESCRIBE_CONFIGS(DescribeConfigsRequest.TYPE),
     /** Replaces all configs of a topic or a broker. */
@@ -145,6 +152,8 @@ public enum ApiKey {
     DESCRIBE_CLIENT_QUOTAS(DescribeClientQuotasRequest.TYPE),
     /** Returns the users with SCRAM credentials. */
     DESCRIBE_USER_SCRAM_CREDENTIALS(DescribeUserScramCredentialsRequest.TYPE),
+    /** Sets and deletes SCRAM credentials. */
+    ALTER_USER_SCRAM_CREDENTIALS(AlterUserScramCredentialsRequest.TYPE),
     /** Returns the voters and observers of the metadata quorum. */
     DESCRIBE_QUORUM(DescribeQuorumRequest.TYPE),
     /** Changes the levels of finalized features. */

@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.config.ConfigDefinition;
 import io.embeddedcluster.internal.config.ConfigType;
 import io.embeddedcluster.internal.config.InvalidConfigException;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
-import io.embeddedcluster.internal.kafka.config.ClientMetricsConfig;
 import io.embeddedcluster.internal.kafka.config.GroupConfig;
 import io.embeddedcluster.internal.kafka.config.TopicConfig;
 import io.embeddedcluster.internal.kafka.model.ApiError;
@@ -59,7 +58,10 @@ public final class IncrementalAlterConfigsHandler
         request.respondToEach(
                 request.body().resources(),
                 (AlterConfigsResource resource, Consumer<AlterConfigsResourceResponse> done) -> alterer.alter(
-                        change(resource, repeated), validateOnly, result -> done.accept(result(resource, result))),
+                        change(resource, repeated),
+                        validateOnly,
+                        request.rights(),
+                        result -> done.accept(result(resource, result))),
                 results -> new IncrementalAlterConfigsResponse().responses(results));
     }
 
@@ -115,7 +117,8 @@ public final class IncrementalAlterConfigsHandler
         return switch (resourceType) {
             case ResourceType.TOPIC -> TopicConfig.definition(name);
             case ResourceType.GROUP -> GroupConfig.definition(name);
-            case ResourceType.CLIENT_METRICS -> ClientMetricsConfig.definition(name);
+            // Observed: broker 4.4 does not know that configs of client metrics are lists.
+            case ResourceType.CLIENT_METRICS -> Optional.empty();
             default -> BrokerConfig.definition(name);
         };
     }
