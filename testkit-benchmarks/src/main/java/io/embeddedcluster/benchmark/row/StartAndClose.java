@@ -10,9 +10,11 @@ final class StartAndClose implements Measurement {
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
-        long[] starts = new long[STARTS];
-        long[] closes = new long[STARTS];
-        for (int i = 0; i < STARTS; i++) {
+        int count =
+                peer == Peer.PROCESSES ? 2 : STARTS; // new processes gain nothing from earlier starts, and take minutes
+        long[] starts = new long[count];
+        long[] closes = new long[count];
+        for (int i = 0; i < count; i++) {
             long begin = System.nanoTime();
             Servers servers = peer.start();
             long up = System.nanoTime();
@@ -21,7 +23,9 @@ final class StartAndClose implements Measurement {
             closes[i] = System.nanoTime() - up;
         }
         figures.addMedianMillis("start, the second in a JVM", starts[1]);
-        figures.addMedianMillis("start, the tenth", starts[STARTS - 1]);
+        if (count == STARTS) {
+            figures.addMedianMillis("start, the tenth", starts[STARTS - 1]);
+        }
         figures.addMedianMillis("close", closes);
     }
 }
