@@ -32,8 +32,9 @@ final class SlotClaims {
         if (isNews) {
             correct(sender, header);
         }
-        if (!sender.isMaster() && around.myself().isReplicaOf(sender)) {
-            followGrandmaster();
+        if (around.myself().isReplicaOf(sender)) {
+            // Two replicas that follow a master without slots could end as replicas of each other.
+            table.masterOf(sender).filter(KnownNode::isVoter).ifPresent(role::follow);
         }
         if (sender.isMaster()
                 && around.myself().isMaster()
