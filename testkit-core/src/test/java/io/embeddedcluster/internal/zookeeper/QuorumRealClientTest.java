@@ -33,9 +33,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The unmodified Java client of ZooKeeper 3.9.6 with an ensemble of three servers and without faults. */
 @Timeout(30)
+@Isolated("a client with a session of one second gives up if other tests keep the JVM or its event loops busy")
 class QuorumRealClientTest {
 
     private static LiveEnsemble ensemble;
