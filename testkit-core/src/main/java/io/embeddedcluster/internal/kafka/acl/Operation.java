@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.kafka.acl;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What an ACL allows or denies, in the order of the codes in Kafka's protocol. */
+/** The operations that an ACL allows or denies, in the order of the codes in Kafka's protocol. */
 public enum Operation {
     /** Every operation. */
     ALL,
@@ -37,7 +37,7 @@ public enum Operation {
     /** 0 means unknown, and 1 means any. */
     private static final int FIRST_CODE = 2;
 
-    /** Returns the operation with this code; empty if there is none. */
+    /** Returns the operation with this code; empty if the code is unknown. */
     public static Optional<Operation> of(byte code) {
         return Stream.of(values()).filter(each -> each.code() == code).findFirst();
     }

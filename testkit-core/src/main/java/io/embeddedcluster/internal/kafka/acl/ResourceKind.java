@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What an ACL is about. Kafka calls this the resource type. */
+/** The kind of resource that an ACL names. Kafka calls this the resource type. */
 public enum ResourceKind {
     /** A topic. */
     TOPIC(2, ErrorCode.TOPIC_AUTHORIZATION_FAILED),
@@ -42,7 +42,7 @@ public enum ResourceKind {
         this.refusal = refusal;
     }
 
-    /** Returns the kind with this code; empty if there is none. */
+    /** Returns the kind with this code; empty if the code is unknown. */
     public static Optional<ResourceKind> of(byte code) {
         return Stream.of(values()).filter(each -> each.code == code).findFirst();
     }

@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.kafka.acl;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 
 /**
- * What the sender of a request may do. This class allows everything; the {@link Authorizer} has a subclass that asks the ACLs.
+ * The rights of the sender of a request. This class allows everything; the {@link Authorizer} has a subclass that asks the ACLs.
  *
  * <p>The methods {@code allows…} only ask. The methods {@code check…} and {@link #refuses} also write a refusal into the journal, so a
  * handler calls them only if the client gets the error.
