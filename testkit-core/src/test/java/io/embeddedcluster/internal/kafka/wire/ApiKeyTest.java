@@ -76,7 +76,7 @@ class ApiKeyTest {
                     .toList();
         }
         assertThat(generated)
-                .hasSize(122)
+                .hasSize(128)
                 .containsExactlyInAnyOrderElementsOf(
                         MessagePair.all().stream().map(MessagePair::toString).toList());
     }
