@@ -97,7 +97,7 @@ final class FollowerFetchSession {
 
     /** Lets go of the partitions, so that their logs do not stay in memory while the other end still has the connection. */
     void end() {
-        partitions = Map.of();
+        partitions = new LinkedHashMap<>();
     }
 
     private static void forget(FetchRequest request, TopicIdPartition key) {

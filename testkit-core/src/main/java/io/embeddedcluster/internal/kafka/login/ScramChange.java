@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import java.util.Optional;
 
 /**
- * What an administrator wants to do with the credential of a user for one mechanism.
+ * An administrator's change of the credential of a user for one mechanism.
  *
  * @param mechanism the code in the protocol: 1 for SCRAM-SHA-256, 2 for SCRAM-SHA-512
  * @param password the new password; empty to delete the credential

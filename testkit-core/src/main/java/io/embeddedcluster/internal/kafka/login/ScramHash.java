@@ -33,7 +33,7 @@ enum ScramHash {
         this.bits = bits;
     }
 
-    /** Returns the hash function of the mechanism with this code in Kafka's protocol; empty if there is none. */
+    /** Returns the hash function of the mechanism with this code in Kafka's protocol; empty if the code is unknown. */
     static Optional<ScramHash> of(byte code) {
         return Stream.of(values()).filter(each -> each.code == code).findFirst();
     }

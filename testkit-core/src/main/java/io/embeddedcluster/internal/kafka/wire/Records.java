@@ -25,7 +25,7 @@ public final class Records {
         return new Records(parts);
     }
 
-    /** {@return the bytes of the records, or null if the message has none} */
+    /** {@return the bytes of the records, or null if the message has no records} */
     public static @Nullable ByteBuffer bytesOf(@Nullable Records records) {
         return records == null ? null : records.bytes();
     }

@@ -191,7 +191,7 @@ public final class RedisEngine extends LiveEngine {
     }
 
     /**
-     * Makes a node repeat what it tells clients about its cluster at present.
+     * Makes a node repeat its present answers about the topology.
      *
      * @throws IllegalStateException if the servers are no cluster, or if the node is down or paused
      */

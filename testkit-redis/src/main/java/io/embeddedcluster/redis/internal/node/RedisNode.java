@@ -64,7 +64,7 @@ public final class RedisNode implements NodeProgram {
         return server.ownerOf(slot, ownAddress);
     }
 
-    /** {@return what this member of a cluster tells clients about the cluster at present} */
+    /** {@return the present answers of this member about the topology of its cluster} */
     public FrozenTopology.Picture picture() {
         Map<String, Reply> replies = new TreeMap<>();
         for (String subcommand : FrozenTopology.SUBCOMMANDS) {

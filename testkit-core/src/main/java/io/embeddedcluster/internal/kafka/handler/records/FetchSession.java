@@ -150,8 +150,7 @@ final class FetchSession {
         return awake.size() < partitions.size();
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // a comparison of the contents would take as long as a read of all partitions
+    @SuppressWarnings("ReferenceEquality") // equals would take as long as a read of all partitions
     void wakeIdleIfChanged(MetadataImage image, FetchParams params) {
         if (image != lastImage || !params.equals(lastParams)) {
             lastImage = image;

@@ -147,8 +147,7 @@ final class PendingFetch implements DelayedOperation {
             int size = one.read.records().sizeBytes();
             atLeastOneBatch &= size == 0;
             remaining = Math.max(0, remaining - size);
-            // The progress of a follower can complete a produce request. The producer's next request may then wake a
-            // partition.
+            // A follower's progress can complete a produce request, and the next one can wake a partition.
             if (context.moveWokenTo(wanted)) {
                 i = wanted.indexOf(one);
             }
