@@ -27,7 +27,7 @@ public final class Benchmark {
     private static final String DEFAULT_ROUNDS = "9";
 
     /** If a peer has spent this time on a row, it gets no further round. A slow row already repeats its work within one JVM. */
-    private static final Duration ENOUGH = Duration.ofSeconds(15);
+    private static final Duration ENOUGH = Duration.ofSeconds(12);
 
     /** The time between the starts of two JVMs that then mostly wait. */
     private static final Duration STAGGER = Duration.ofSeconds(8);

@@ -2,6 +2,7 @@ package io.embeddedcluster.benchmark.row;
 
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.peer.Servers;
+import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -13,6 +14,9 @@ final class RoundTrip implements Measurement {
 
     /** The number of records after which the compiler has finished. */
     private static final int WARM_UP = 40_000;
+
+    /** Slow servers get fewer records, but the compiler has had the time. */
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(40);
 
     private final int idlePartitions;
 
@@ -34,7 +38,10 @@ final class RoundTrip implements Measurement {
         try (KafkaProducer<byte[], byte[]> producer = KafkaClients.producer(servers, Map.of("linger.ms", 0))) {
             KafkaClients.sendOneByOne(producer, RECORDS);
             figures.addPercentileMicros(title, roundTrips(producer));
-            KafkaClients.sendOneByOne(producer, WARM_UP);
+            long begin = System.nanoTime();
+            for (int i = 0; i < WARM_UP && System.nanoTime() - begin < LONGEST_WARM_UP.toNanos(); i++) {
+                KafkaClients.sendOneByOne(producer, 1);
+            }
             figures.addPercentileMicros(title + ", warm", roundTrips(producer));
         }
     }

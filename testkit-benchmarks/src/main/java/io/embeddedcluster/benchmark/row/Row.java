@@ -56,6 +56,8 @@ public enum Row {
             // These rows would not see servers outside of the JVM.
             case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> peer != Peer.REDIS_PROCESSES && peer != Peer.REDIS_PROCESS;
             case PROGRAM -> peer == Peer.TESTKIT;
+            // Kafka needs more open files for this than most machines allow.
+            case PARTITIONS_10000 -> peer == Peer.TESTKIT;
             case FIRST_RECORD,
                     FIRST_RECORD_C1,
                     TOPIC_1,
@@ -68,8 +70,7 @@ public enum Row {
                     ROUND_TRIP,
                     GROUP_JOIN,
                     TRANSACTIONS -> size.hasBrokers();
-            case FAILOVER, CLUSTERS, ROUND_TRIP_AMONG_1000, FAILOVER_OF_1000, PARTITIONS_10000 ->
-                size == Size.THREE_BROKERS;
+            case FAILOVER, CLUSTERS, ROUND_TRIP_AMONG_1000, FAILOVER_OF_1000 -> size == Size.THREE_BROKERS;
             case FIRST_ZNODE, ZNODE_ROUND_TRIP -> size.hasZnodes();
             case ENSEMBLE_FAILOVER -> size == Size.ENSEMBLE;
             case FIRST_SET, SET_ROUND_TRIP -> size.hasKeys();
