@@ -3,7 +3,7 @@ package io.embeddedcluster.codegen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,36 +32,32 @@ public final class LinkClasses {
     /**
      * Runs the build step.
      *
-     * @param arguments the folder with the compiler's classes and the resources, and the folder for the result, which is emptied first
+     * @param arguments the folder with the compiler's classes and the resources, and the folder for the result
      */
     public static void main(String[] arguments) throws IOException {
         Path compiled = Path.of(arguments[0]);
         Path linked = Path.of(arguments[1]);
-        if (Files.exists(linked)) {
-            for (Path stale : walk(linked)) {
-                Files.delete(stale);
-            }
-        }
+        Map<Path, byte[]> result = new TreeMap<>();
         LinkClasses step = new LinkClasses();
-        for (Path file : walk(compiled)) {
+        for (Path file : filesIn(compiled)) {
             if (file.toString().endsWith(SUFFIX)) {
                 step.read(file);
-            } else if (Files.isRegularFile(file)) {
-                write(linked.resolve(compiled.relativize(file)), Files.readAllBytes(file));
+            } else {
+                result.put(linked.resolve(compiled.relativize(file)), Files.readAllBytes(file));
             }
         }
         List.copyOf(step.classes.values()).forEach(step::link);
         for (ClassNode type : step.classes.values()) {
             ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
             type.accept(writer);
-            write(linked.resolve(type.name + SUFFIX), writer.toByteArray());
+            result.put(linked.resolve(type.name + SUFFIX), writer.toByteArray());
         }
+        update(linked, result);
     }
 
-    /** {@return all files and folders, each folder after its contents} */
-    private static List<Path> walk(Path folder) throws IOException {
+    private static List<Path> filesIn(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.sorted(Comparator.reverseOrder()).toList();
+            return files.filter(Files::isRegularFile).toList();
         }
     }
 
@@ -93,8 +89,18 @@ public final class LinkClasses {
                 : Objects.requireNonNull(classes.get(type.nestHostClass), type.nestHostClass);
     }
 
-    private static void write(Path file, byte[] content) throws IOException {
-        Files.createDirectories(file.getParent());
-        Files.write(file, content);
+    /** Leaves unchanged files alone. Otherwise Maven would pack the jar again, and compile the modules that use it. */
+    private static void update(Path folder, Map<Path, byte[]> contents) throws IOException {
+        for (Path file : filesIn(Files.createDirectories(folder))) {
+            if (!Arrays.equals(Files.readAllBytes(file), contents.get(file))) {
+                Files.delete(file);
+            }
+        }
+        for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
+            if (Files.notExists(file.getKey())) {
+                Files.createDirectories(file.getKey().getParent());
+                Files.write(file.getKey(), file.getValue());
+            }
+        }
     }
 }

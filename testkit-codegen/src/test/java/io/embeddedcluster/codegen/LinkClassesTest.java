@@ -8,6 +8,7 @@ import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -72,6 +73,20 @@ class LinkClassesTest {
 
         assertThat(linked.resolve("settings.properties")).hasContent("a=b");
         assertThat(stale).doesNotExist();
+    }
+
+    @Test
+    void onlyChangedFilesAreWrittenAgain() throws IOException {
+        Files.writeString(compiled.resolve("settings.properties"), "a=b");
+        link();
+        Path unchanged =
+                Files.setLastModifiedTime(linked.resolve(PACKAGE + "/LinkedSample.class"), FileTime.fromMillis(0));
+        Files.writeString(compiled.resolve("settings.properties"), "a=c");
+
+        link();
+
+        assertThat(Files.getLastModifiedTime(unchanged).toMillis()).isZero();
+        assertThat(linked.resolve("settings.properties")).hasContent("a=c");
     }
 
     private void link() throws IOException {
