@@ -6,6 +6,7 @@ import io.embeddedcluster.fixture.OtherJvm;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -48,8 +49,11 @@ class HeapOfRecordsTest {
         }
 
         private static void produce(Cluster cluster, String topic, int bytes) {
-            try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                    cluster.clientProperties(), new ByteArraySerializer(), new ByteArraySerializer())) {
+            Properties properties = cluster.clientProperties();
+            // The buffers of a producer can stay in the heap for a moment after it is closed.
+            properties.setProperty("buffer.memory", "1048576");
+            try (KafkaProducer<byte[], byte[]> producer =
+                    new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
                 for (int sent = 0; sent < bytes; sent += RECORD_BYTES) {
                     producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]));
                 }

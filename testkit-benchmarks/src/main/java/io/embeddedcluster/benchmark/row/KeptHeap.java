@@ -38,9 +38,10 @@ final class KeptHeap implements Measurement {
                 Math.max(0, Heap.usedBytes() - before) / BYTES_PER_MEBIBYTE);
     }
 
-    /** The producer is gone afterwards, so that its 32 MiB of buffers do not count. */
+    /** The producer has small buffers, because they may still be in the heap afterwards. */
     private static void sendLargeRecords(Servers servers) {
-        try (KafkaProducer<byte[], byte[]> producer = KafkaClients.producer(servers, Map.of())) {
+        try (KafkaProducer<byte[], byte[]> producer =
+                KafkaClients.producer(servers, Map.of("buffer.memory", 1 << 20))) {
             for (int i = 0; i < LARGE_RECORDS; i++) {
                 producer.send(new ProducerRecord<>(KafkaClients.TOPIC, new byte[LARGE_RECORD_BYTES]));
             }
