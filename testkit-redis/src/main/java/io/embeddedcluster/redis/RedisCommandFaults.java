@@ -42,7 +42,7 @@ public final class RedisCommandFaults extends RequestInjector<RedisCommandFaults
     }
 
     /**
-     * Makes the server answer that the slot of the key has moved to another server, instead of running the command. The slot stays where it is, so
+     * Makes the server answer that the slot of the key has moved to another server, instead of running the command. The slot does not move, so
      * the other server sends the client back.
      *
      * @throws IllegalStateException if {@link #key} has not selected a key

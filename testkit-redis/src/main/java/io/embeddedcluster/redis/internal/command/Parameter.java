@@ -35,10 +35,10 @@ record Parameter(String name, Kind kind) {
 
     /** {@return the value as the server shows it} */
     String normal(String value) {
-        if (kind.is(Kind.EVENTS)) {
+        if (kind.equals(Kind.EVENTS)) {
             return EventTypes.sorted(value);
         }
-        return kind.is(Kind.MEMORY)
+        return kind.equals(Kind.MEMORY)
                 ? Long.toString(bytes(value).orElseThrow())
                 : kind.words().isEmpty() ? value : value.toLowerCase(Locale.ROOT);
     }
@@ -80,11 +80,6 @@ record Parameter(String name, Kind kind) {
 
         static Kind from(long least) {
             return new Kind("number", List.of(), least);
-        }
-
-        /** {@return whether this is one of the constants} The first {@code equals} of a record costs a new JVM much more. */
-        boolean is(Kind constant) {
-            return name.equals(constant.name);
         }
 
         private String problemOf(String value) {

@@ -55,7 +55,7 @@ public final class Settings {
         add("timeout", "0", Kind.only("0"));
         given.forEach((name, value) -> {
             Parameter parameter = find(name).orElseThrow(() -> new IllegalArgumentException("no parameter " + name));
-            String problem = parameter.kind().is(Kind.IMMUTABLE) ? "" : parameter.problemOf(value);
+            String problem = parameter.kind().equals(Kind.IMMUTABLE) ? "" : parameter.problemOf(value);
             if (!problem.isEmpty()) {
                 throw new IllegalArgumentException(name + " " + value + ": " + problem);
             }

@@ -66,7 +66,7 @@ final class Heartbeats {
     /** Begins to talk to a node at this address, unless this node does so already. */
     void meet(NodeAddress address, String temporaryId) {
         if (around.table().all().stream()
-                .noneMatch(node -> node.isHandshake() && node.address().isSameAs(address))) {
+                .noneMatch(node -> node.isHandshake() && node.address().equals(address))) {
             KnownNode node = KnownNode.handshake(temporaryId, address);
             around.table().add(node);
             around.bus().ping(node);
@@ -92,7 +92,7 @@ final class Heartbeats {
             around.bus().pong(header.address());
         }
         table.find(header.sender()).ifPresent(sender -> {
-            if (!sender.address().isSameAs(header.address())) {
+            if (!sender.address().equals(header.address())) {
                 sender.setAddress(header.address());
                 table.markChanged();
             }
@@ -105,7 +105,7 @@ final class Heartbeats {
     private void removeHandshake(Header header) {
         NodeTable table = around.table();
         for (KnownNode node : table.others()) {
-            if (!node.address().isSameAs(header.address()) || node.id().equals(header.sender())) {
+            if (!node.address().equals(header.address()) || node.id().equals(header.sender())) {
                 continue;
             }
             if (node.isHandshake()) {

@@ -85,7 +85,7 @@ public final class KnownNode {
 
     /** {@return whether the address is unknown, because another node answers at the old one} */
     public boolean isLost() {
-        return address.isUnknown();
+        return address.equals(NodeAddress.UNKNOWN);
     }
 
     public boolean isMaster() {

@@ -12,15 +12,6 @@ public record NodeAddress(String host, int port, int busPort) {
     /** Of a node at whose old address another node answers. */
     static final NodeAddress UNKNOWN = new NodeAddress("", 0, 0);
 
-    boolean isUnknown() {
-        return port == 0 && busPort == 0 && host.isEmpty();
-    }
-
-    /** {@return whether the addresses are equal} Each message needs this, and the {@code equals} of a record is slow in a new JVM. */
-    boolean isSameAs(NodeAddress other) {
-        return port == other.port && busPort == other.busPort && host.equals(other.host);
-    }
-
     NodeAddress withHost(String newHost) {
         return new NodeAddress(newHost, port, busPort);
     }
