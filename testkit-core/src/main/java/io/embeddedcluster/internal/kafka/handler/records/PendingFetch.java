@@ -223,10 +223,7 @@ final class PendingFetch implements DelayedOperation {
                                                 .firstOffset(transaction.firstOffset()))
                                         .toList()
                                 : null)
-                .records(
-                        read.records().sizeBytes() == 0
-                                ? Records.NONE
-                                : Records.of(read.records().parts()));
+                .records(Records.of(read.records().parts()));
         EpochEnd diverging = read.divergingEnd();
         if (read.isDiverging() && request.version() >= 12) {
             answer.divergingEpoch().epoch(diverging.leaderEpoch()).endOffset(diverging.endOffset());
