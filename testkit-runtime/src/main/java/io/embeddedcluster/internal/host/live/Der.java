@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Writes the ASN.1 values that a certificate needs, in DER encoding.
+ * Writes the ASN.1 values that certificates and trust stores need, in DER encoding.
  *
  * @spec https://www.itu.int/rec/T-REC-X.690 Distinguished Encoding Rules
  */
@@ -22,6 +22,7 @@ final class Der {
     private static final int OBJECT_IDENTIFIER = 0x06;
     private static final int UTF8_STRING = 0x0c;
     private static final int UTC_TIME = 0x17;
+    private static final int BMP_STRING = 0x1e;
     private static final int SEQUENCE = 0x30;
     private static final int SET = 0x31;
     private static final int CONTEXT = 0x80;
@@ -65,6 +66,11 @@ final class Der {
         return value(UTF8_STRING, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** {@return a text with two bytes for each character} */
+    static byte[] wideText(String text) {
+        return value(BMP_STRING, text.getBytes(StandardCharsets.UTF_16BE));
+    }
+
     /** {@return a time before 2050, for which certificates must use a year of two digits (RFC 5280, 4.1.2.5)} */
     static byte[] time(Instant moment) {
         return value(UTC_TIME, TIME.format(moment).getBytes(StandardCharsets.US_ASCII));
@@ -80,13 +86,15 @@ final class Der {
         return value(CONTEXT | number, contents);
     }
 
-    /** {@return an object identifier; each of the arcs must be less than 128²} */
+    /** {@return an object identifier} */
     static byte[] identifier(int first, int second, int... arcs) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(40 * first + second);
         for (int arc : arcs) {
-            if (arc >= 128) {
-                out.write(0x80 | (arc >> 7));
+            for (int shift = 28; shift > 0; shift -= 7) {
+                if (arc >> shift != 0) {
+                    out.write(0x80 | (arc >> shift));
+                }
             }
             out.write(arc & 0x7f);
         }

@@ -1,32 +1,38 @@
 package io.embeddedcluster.internal.host.live;
 
-import io.embeddedcluster.internal.host.UninterruptibleWait;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 
 /** A certificate that nodes show to their clients. Threading: any thread. */
 public final class ServerCertificate {
 
-    private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(30);
+    private static final char[] NO_PASSWORD = {};
 
-    private final SslContext context;
+    private final SSLContext context;
     private final AtomicLong timesShown = new AtomicLong();
 
     private ServerCertificate(CertificateAuthority.Issued issued) {
+        // Netty's builder would take 0.2 s in a new JVM: it reads all certificates that the JDK trusts, and encrypts
+        // the key in a PKCS12 store.
         try {
-            context = SslContextBuilder.forServer(issued.key(), issued.certificate(), issued.issuer())
-                    .sslProvider(SslProvider.JDK)
-                    .build();
-        } catch (SSLException e) {
+            KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            store.setKeyEntry(
+                    "server", issued.key(), NO_PASSWORD, new Certificate[] {issued.certificate(), issued.issuer()});
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, NO_PASSWORD);
+            context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), new TrustManager[0], null);
+        } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this JDK rejects its own certificate", e);
         }
     }
@@ -43,45 +49,23 @@ public final class ServerCertificate {
 
     /** Returns the certificate of another host. */
     public static ServerCertificate ofHost(String host) {
-        return create(() -> CertificateAuthority.shared().issue(host, false));
+        return new ServerCertificate(CertificateAuthority.shared().issue(host, false));
     }
 
     /** Returns a certificate whose issuer clients do not know. */
     public static ServerCertificate ofUnknownIssuer() {
-        return create(() -> new CertificateAuthority().issue(CertificateAuthority.LOCAL_HOST, false));
+        return new ServerCertificate(new CertificateAuthority().issue(CertificateAuthority.LOCAL_HOST, false));
     }
 
     private static ServerCertificate ofThisMachine(boolean isExpired) {
-        return create(() -> CertificateAuthority.shared().issue(CertificateAuthority.LOCAL_HOST, isExpired));
+        return new ServerCertificate(CertificateAuthority.shared().issue(CertificateAuthority.LOCAL_HOST, isExpired));
     }
 
-    /**
-     * Uses a temporary thread, because Netty stores objects in each thread that uses it. In the caller's thread, they would keep our
-     * classes in memory.
-     */
-    private static ServerCertificate create(Supplier<CertificateAuthority.Issued> issue) {
-        AtomicReference<ServerCertificate> created = new AtomicReference<>();
-        CountDownLatch done = new CountDownLatch(1);
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        created.set(new ServerCertificate(issue.get()));
-                    } finally {
-                        done.countDown();
-                    }
-                },
-                "embedded-cluster-certificates");
-        thread.start();
-        ServerCertificate certificate = UninterruptibleWait.on(done, CREATION_TIMEOUT) ? created.get() : null;
-        if (certificate == null) {
-            throw new IllegalStateException("the TLS certificate was not created within " + CREATION_TIMEOUT);
-        }
-        return certificate;
-    }
-
-    ChannelHandler newHandler(ByteBufAllocator allocator) {
+    ChannelHandler newHandler() {
         timesShown.incrementAndGet();
-        return context.newHandler(allocator);
+        SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
+        return new SslHandler(engine);
     }
 
     /** {@return how many clients have begun a TLS handshake with it} */

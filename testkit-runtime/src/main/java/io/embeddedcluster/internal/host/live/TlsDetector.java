@@ -41,7 +41,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
                 return;
             }
             if (isTls) {
-                context.pipeline().addAfter(context.name(), "tls", certificate.newHandler(context.alloc()));
+                context.pipeline().addAfter(context.name(), "tls", certificate.newHandler());
             }
             context.pipeline().remove(this);
         }

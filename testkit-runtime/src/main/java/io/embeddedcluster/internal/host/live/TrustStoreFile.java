@@ -1,12 +1,10 @@
 package io.embeddedcluster.internal.host.live;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
@@ -20,7 +18,7 @@ public final class TrustStoreFile implements AutoCloseable {
     /** The format of the Java key store. */
     public static final String TYPE = "PKCS12";
 
-    /** The password of the Java key store, which contains nothing secret. */
+    /** For clients that demand a password. The Java key store contains nothing secret, and opens with any password. */
     public static final String PASSWORD = "changeit";
 
     private final Path path;
@@ -35,13 +33,8 @@ public final class TrustStoreFile implements AutoCloseable {
     public static TrustStoreFile write() {
         try {
             X509Certificate authority = CertificateAuthority.shared().certificate();
-            KeyStore store = KeyStore.getInstance(TYPE);
-            store.load(null, null);
-            store.setCertificateEntry("embedded-cluster-ca", authority);
             Path path = temporaryFile(".p12");
-            try (OutputStream out = Files.newOutputStream(path)) {
-                store.store(out, PASSWORD.toCharArray());
-            }
+            Files.write(path, OpenTrustStore.of("embedded-cluster-ca", authority));
             Path pemPath = temporaryFile(".pem");
             Files.writeString(pemPath, pem(authority));
             return new TrustStoreFile(path, pemPath);
