@@ -1,8 +1,10 @@
 package io.embeddedcluster.benchmark.peer;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import kafka.server.BrokerServer;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.test.KafkaClusterTestKit;
 import org.apache.kafka.common.test.TestKitNodes;
 
@@ -10,10 +12,20 @@ import org.apache.kafka.common.test.TestKitNodes;
 record KafkaTestKit(KafkaClusterTestKit kit) implements Servers {
 
     static Servers start(int brokers, int controllers) throws Exception {
+        return start(brokers, controllers, SecurityProtocol.PLAINTEXT);
+    }
+
+    static Servers startWithTls() throws Exception {
+        return start(1, 1, SecurityProtocol.SSL);
+    }
+
+    private static Servers start(int brokers, int controllers, SecurityProtocol protocol) throws Exception {
         KafkaClusterTestKit kit = new KafkaClusterTestKit.Builder(new TestKitNodes.Builder()
                         .setNumBrokerNodes(brokers)
                         .setNumControllerNodes(controllers)
                         .setCombined(brokers == 1)
+                        .setBrokerSecurityProtocol(protocol)
+                        .setControllerSecurityProtocol(protocol)
                         .build())
                 .setConfigProp("offsets.topic.replication.factor", Integer.toString(brokers))
                 .setConfigProp("transaction.state.log.replication.factor", Integer.toString(brokers))
@@ -28,6 +40,16 @@ record KafkaTestKit(KafkaClusterTestKit kit) implements Servers {
     @Override
     public String addresses() {
         return kit.bootstrapServers();
+    }
+
+    @Override
+    public Map<String, Object> clientSettings() {
+        Map<String, Object> settings = new HashMap<>(Servers.super.clientSettings());
+        if (kit.nodes().brokerListenerProtocol() == SecurityProtocol.SSL) {
+            settings.putAll(kit.sslManager().createClientSslConfig());
+            settings.put("security.protocol", SecurityProtocol.SSL.name);
+        }
+        return settings;
     }
 
     /** Closes the broker's connections and stops its heartbeats. To the other nodes, this looks like a dead process. */

@@ -124,6 +124,20 @@ public enum Peer {
         };
     }
 
+    /** {@return whether {@link #startWithTls()} works; larger clusters would not be equal, because Kafka's would also replicate over TLS} */
+    public boolean hasTls() {
+        return this == TESTKIT_ONE || this == KAFKA_ONE;
+    }
+
+    /** Starts a new broker in this JVM, to which clients connect with TLS. */
+    public Servers startWithTls() throws Exception {
+        return switch (this) {
+            case TESTKIT_ONE -> Testkit.startWithTls();
+            case KAFKA_ONE -> KafkaTestKit.startWithTls();
+            default -> throw new UnsupportedOperationException(this + " has no TLS");
+        };
+    }
+
     /** {@return the name that the command line uses} */
     @Override
     public String toString() {

@@ -11,9 +11,14 @@ public interface Servers {
     /** {@return the addresses for a client: {@code host:port,…}} */
     String addresses();
 
+    /** {@return what a Kafka client needs to connect} */
+    default Map<String, Object> clientSettings() {
+        return Map.of("bootstrap.servers", addresses());
+    }
+
     /** Creates a topic as a test of this project does. */
     default void createTopic(String name, int partitions, int replicationFactor) throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", addresses()))) {
+        try (Admin admin = Admin.create(clientSettings())) {
             admin.createTopics(List.of(new NewTopic(name, partitions, (short) replicationFactor)))
                     .all()
                     .get();

@@ -1,7 +1,10 @@
 package io.embeddedcluster.benchmark.peer;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TopicSpec;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The servers that the testkit starts. */
 record Testkit(Cluster cluster) implements Servers {
@@ -9,6 +12,21 @@ record Testkit(Cluster cluster) implements Servers {
     static Servers start(String engine, int brokers, int quorum) {
         return new Testkit(
                 Cluster.builder().engine(engine).brokers(brokers).quorum(quorum).start());
+    }
+
+    static Servers startWithTls() {
+        return new Testkit(Cluster.builder()
+                .brokers(1)
+                .quorum(1)
+                .security(SecurityProtocol.SSL)
+                .start());
+    }
+
+    @Override
+    public Map<String, Object> clientSettings() {
+        Map<String, Object> settings = new HashMap<>();
+        cluster.clientProperties().forEach((name, value) -> settings.put((String) name, value));
+        return settings;
     }
 
     private boolean hasBrokers() {

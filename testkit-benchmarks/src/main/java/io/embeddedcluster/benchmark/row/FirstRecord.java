@@ -13,15 +13,19 @@ import org.apache.kafka.common.TopicPartition;
 /** How long it takes from the start of a JVM until a test has written and read a record. */
 final class FirstRecord implements Measurement {
 
-    private final String title;
+    static final String TITLE = "JVM start to first consumed record";
 
-    FirstRecord(String title) {
-        this.title = title;
+    private final String title;
+    private final Transport transport;
+
+    FirstRecord(String title, Transport transport) {
+        this.title = transport.title(title);
+        this.transport = transport;
     }
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
-        Servers servers = peer.start();
+        Servers servers = transport.start(peer);
         servers.createTopic(KafkaClients.TOPIC, 1, peer.replicationFactor());
         try (KafkaProducer<byte[], byte[]> producer = KafkaClients.producer(servers, Map.of());
                 KafkaConsumer<byte[], byte[]> consumer =

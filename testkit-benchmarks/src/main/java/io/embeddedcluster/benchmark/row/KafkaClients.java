@@ -23,12 +23,12 @@ final class KafkaClients {
     private KafkaClients() {}
 
     static Admin admin(Servers servers) {
-        return Admin.create(Map.of("bootstrap.servers", servers.addresses()));
+        return Admin.create(servers.clientSettings());
     }
 
     static KafkaProducer<byte[], byte[]> producer(Servers servers, Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(settings);
-        all.put("bootstrap.servers", servers.addresses());
+        all.putAll(servers.clientSettings());
         return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -41,10 +41,10 @@ final class KafkaClients {
 
     /** {@return a consumer that reads these partitions from the beginning, without a group} */
     static KafkaConsumer<byte[], byte[]> consumer(Servers servers, List<TopicPartition> partitions) {
-        KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", servers.addresses(), "auto.offset.reset", "earliest"),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        Map<String, Object> settings = new HashMap<>(servers.clientSettings());
+        settings.put("auto.offset.reset", "earliest");
+        KafkaConsumer<byte[], byte[]> consumer =
+                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(partitions);
         return consumer;
     }

@@ -27,6 +27,7 @@ final class Rates implements Measurement {
 
     private final int recordBytes;
     private final int records;
+    private final Transport transport;
 
     /**
      * Sets the load.
@@ -34,14 +35,15 @@ final class Rates implements Measurement {
      * @param recordBytes the size of each value
      * @param records the number of records in each round; the testkit keeps the records of one round in memory
      */
-    Rates(int recordBytes, int records) {
+    Rates(int recordBytes, int records, Transport transport) {
         this.recordBytes = recordBytes;
         this.records = records;
+        this.transport = transport;
     }
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
-        Servers servers = peer.start();
+        Servers servers = transport.start(peer);
         long[] produceNanos = new long[WARM + ROUNDS];
         long[] consumeNanos = new long[WARM + ROUNDS];
         try (Admin admin = KafkaClients.admin(servers);
@@ -55,7 +57,7 @@ final class Rates implements Measurement {
                 admin.deleteTopics(List.of(topic)).all().get();
             }
         }
-        String records = " records of " + recordBytes + " B";
+        String records = transport.title(" records of " + recordBytes + " B");
         figures.add("produced" + records, Unit.PER_SECOND, perSecond(produceNanos, 1));
         figures.add("consumed" + records, Unit.PER_SECOND, perSecond(consumeNanos, 1));
         figures.add("produced" + records + ", warm", Unit.PER_SECOND, perSecond(produceNanos, WARM));

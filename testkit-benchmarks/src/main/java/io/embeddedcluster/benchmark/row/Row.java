@@ -27,6 +27,9 @@ public enum Row {
     CLUSTERS,
     RATES_100,
     RATES_1024,
+    FIRST_RECORD_TLS,
+    NEXT_RECORD_TLS,
+    RATES_TLS,
     ROUND_TRIP,
     ROUND_TRIP_AMONG_1000,
     GROUP_JOIN,
@@ -71,6 +74,7 @@ public enum Row {
                     GROUP_JOIN,
                     TRANSACTIONS -> size.hasBrokers();
             case FAILOVER, CLUSTERS, ROUND_TRIP_AMONG_1000, FAILOVER_OF_1000 -> size == Size.THREE_BROKERS;
+            case FIRST_RECORD_TLS, NEXT_RECORD_TLS, RATES_TLS -> peer.hasTls();
             case FIRST_ZNODE, ZNODE_ROUND_TRIP -> size.hasZnodes();
             case ENSEMBLE_FAILOVER -> size == Size.ENSEMBLE;
             case FIRST_SET, SET_ROUND_TRIP -> size.hasKeys();
@@ -96,8 +100,8 @@ public enum Row {
     /** No table of lambdas, because the JVM would link all of them before it measures its own start. */
     private Measurement measurement() {
         return switch (this) {
-            case FIRST_RECORD -> new FirstRecord("JVM start to first consumed record");
-            case FIRST_RECORD_C1 -> new FirstRecord("the same with " + QUICK_COMPILER);
+            case FIRST_RECORD -> new FirstRecord(FirstRecord.TITLE, Transport.PLAINTEXT);
+            case FIRST_RECORD_C1 -> new FirstRecord("the same with " + QUICK_COMPILER, Transport.PLAINTEXT);
             case FIRST_ZNODE -> new FirstZnode();
             case FIRST_SET -> new FirstSet();
             case PROGRAM -> new ProgramStart();
@@ -114,8 +118,11 @@ public enum Row {
             case CLASS_PATH -> new ClassPath();
             case LOG_LINES -> new LogLines();
             case CLUSTERS -> new ManyClusters();
-            case RATES_100 -> new Rates(100, 500_000);
-            case RATES_1024 -> new Rates(1_024, 100_000);
+            case RATES_100 -> new Rates(100, 500_000, Transport.PLAINTEXT);
+            case RATES_1024 -> new Rates(1_024, 100_000, Transport.PLAINTEXT);
+            case FIRST_RECORD_TLS -> new FirstRecord(FirstRecord.TITLE, Transport.TLS);
+            case NEXT_RECORD_TLS -> new NextRecord();
+            case RATES_TLS -> new Rates(1_024, 100_000, Transport.TLS);
             case ROUND_TRIP -> new RoundTrip(0);
             case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
             case GROUP_JOIN -> new GroupJoin();

@@ -2,21 +2,25 @@ package io.embeddedcluster.benchmark.row;
 
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.peer.Servers;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * How long an administrator waits for the first topic and for the tenth. The client first sends a different request, so that its classes
+ * How long an administrator waits for the first topic, and for later ones. The client first sends a different request, so that its classes
  * are loaded. Otherwise the comparison would be unfair, because a real broker has already loaded most of them into the same JVM.
  */
 final class TopicCreation implements Measurement {
 
     private static final int TOPICS = 10;
 
-    /** Brokers delete the logs of a topic after they have answered the request. They get this time before the tenth topic. */
-    private static final long TIDYING_SECONDS = 3;
+    /** The last topics, whose median counts. A single one would show whether the JVM has just collected garbage. */
+    private static final int LATER = 3;
+
+    /** Brokers delete the logs of a topic after they have answered the request. They get this time before each later topic. */
+    private static final long TIDYING_SECONDS = 1;
 
     private final int partitions;
 
@@ -32,7 +36,7 @@ final class TopicCreation implements Measurement {
             long[] nanos = new long[TOPICS];
             for (int i = 0; i < TOPICS; i++) {
                 String topic = KafkaClients.TOPIC + "-" + i;
-                if (i == TOPICS - 1) {
+                if (i >= TOPICS - LATER) {
                     TimeUnit.SECONDS.sleep(TIDYING_SECONDS);
                 }
                 long begin = System.nanoTime();
@@ -43,7 +47,9 @@ final class TopicCreation implements Measurement {
                 admin.deleteTopics(List.of(topic)).all().get();
             }
             figures.addMedianMillis("topic with partitions: " + partitions, nanos[0]);
-            figures.addMedianMillis("topic with partitions: " + partitions + ", the tenth", nanos[TOPICS - 1]);
+            figures.addMedianMillis(
+                    "topic with partitions: " + partitions + ", later",
+                    Arrays.copyOfRange(nanos, TOPICS - LATER, TOPICS));
         }
     }
 }

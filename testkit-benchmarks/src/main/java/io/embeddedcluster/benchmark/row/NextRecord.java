@@ -1,0 +1,41 @@
+package io.embeddedcluster.benchmark.row;
+
+import io.embeddedcluster.benchmark.peer.Peer;
+import io.embeddedcluster.benchmark.peer.Servers;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.producer.KafkaProducer;
+
+/** How long a later test of a JVM waits for a new broker and its first acknowledgement. Brokers without and with TLS take turns. */
+final class NextRecord implements Measurement {
+
+    private static final int STARTS = 20;
+
+    @Override
+    public void measure(Peer peer, Figures figures) throws Exception {
+        Map<Transport, long[]> nanos = Map.of(Transport.PLAINTEXT, new long[STARTS], Transport.TLS, new long[STARTS]);
+        for (int i = 0; i < STARTS; i++) {
+            for (Transport transport : Transport.values()) {
+                Objects.requireNonNull(nanos.get(transport))[i] = nanosToAcknowledgement(peer, transport);
+            }
+        }
+        for (Transport transport : Transport.values()) {
+            figures.addMedianMillis(
+                    transport.title("start to first acknowledgement") + ", warm",
+                    Arrays.copyOfRange(Objects.requireNonNull(nanos.get(transport)), STARTS / 2, STARTS));
+        }
+    }
+
+    private static long nanosToAcknowledgement(Peer peer, Transport transport) throws Exception {
+        long begin = System.nanoTime();
+        Servers servers = transport.start(peer);
+        servers.createTopic(KafkaClients.TOPIC, 1, peer.replicationFactor());
+        try (KafkaProducer<byte[], byte[]> producer = KafkaClients.producer(servers, Map.of())) {
+            KafkaClients.sendOneByOne(producer, 1);
+            return System.nanoTime() - begin;
+        } finally {
+            servers.close();
+        }
+    }
+}
