@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** How long the only member of a new group waits for its first record. The cluster has already had another group. */
 final class GroupJoin implements Measurement {
@@ -33,18 +32,8 @@ final class GroupJoin implements Measurement {
 
     private static long firstRecordNanos(Servers servers, String protocol, String group) {
         long begin = System.nanoTime();
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        servers.addresses(),
-                        "auto.offset.reset",
-                        "earliest",
-                        "group.protocol",
-                        protocol,
-                        "group.id",
-                        protocol + "-" + group),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
+        try (KafkaConsumer<byte[], byte[]> consumer = KafkaClients.consumer(
+                servers, Map.of("group.protocol", protocol, "group.id", protocol + "-" + group))) {
             consumer.subscribe(List.of(KafkaClients.TOPIC));
             while (consumer.poll(Duration.ofSeconds(1)).isEmpty()) {
                 // The first polls may only join the group.

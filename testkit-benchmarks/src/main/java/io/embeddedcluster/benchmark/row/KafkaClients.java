@@ -39,12 +39,17 @@ final class KafkaClients {
         }
     }
 
+    /** {@return a consumer that reads from the beginning} */
+    static KafkaConsumer<byte[], byte[]> consumer(Servers servers, Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.putAll(servers.clientSettings());
+        all.put("auto.offset.reset", "earliest");
+        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
     /** {@return a consumer that reads these partitions from the beginning, without a group} */
     static KafkaConsumer<byte[], byte[]> consumer(Servers servers, List<TopicPartition> partitions) {
-        Map<String, Object> settings = new HashMap<>(servers.clientSettings());
-        settings.put("auto.offset.reset", "earliest");
-        KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        KafkaConsumer<byte[], byte[]> consumer = consumer(servers, Map.of());
         consumer.assign(partitions);
         return consumer;
     }

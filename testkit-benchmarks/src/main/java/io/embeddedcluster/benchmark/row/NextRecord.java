@@ -4,7 +4,6 @@ import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.peer.Servers;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /** How long a later test of a JVM waits for a new broker and its first acknowledgement. Brokers without and with TLS take turns. */
@@ -14,17 +13,20 @@ final class NextRecord implements Measurement {
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
-        Map<Transport, long[]> nanos = Map.of(Transport.PLAINTEXT, new long[STARTS], Transport.TLS, new long[STARTS]);
+        long[] plaintextNanos = new long[STARTS];
+        long[] tlsNanos = new long[STARTS];
         for (int i = 0; i < STARTS; i++) {
-            for (Transport transport : Transport.values()) {
-                Objects.requireNonNull(nanos.get(transport))[i] = nanosToAcknowledgement(peer, transport);
-            }
+            plaintextNanos[i] = nanosToAcknowledgement(peer, Transport.PLAINTEXT);
+            tlsNanos[i] = nanosToAcknowledgement(peer, Transport.TLS);
         }
-        for (Transport transport : Transport.values()) {
-            figures.addMedianMillis(
-                    transport.title("start to first acknowledgement") + ", warm",
-                    Arrays.copyOfRange(Objects.requireNonNull(nanos.get(transport)), STARTS / 2, STARTS));
-        }
+        addWarmHalf(figures, Transport.PLAINTEXT, plaintextNanos);
+        addWarmHalf(figures, Transport.TLS, tlsNanos);
+    }
+
+    private static void addWarmHalf(Figures figures, Transport transport, long[] nanos) {
+        figures.addMedianMillis(
+                transport.title("start to first acknowledgement") + ", warm",
+                Arrays.copyOfRange(nanos, STARTS / 2, STARTS));
     }
 
     private static long nanosToAcknowledgement(Peer peer, Transport transport) throws Exception {
