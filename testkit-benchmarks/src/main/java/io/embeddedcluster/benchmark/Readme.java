@@ -39,7 +39,7 @@ final class Readme {
                 module.resolve("README.md"),
                 String.format(
                         Locale.ROOT,
-                        "Measured on %s, with %d cores and JDK %s; each value is the median of %d to %d JVMs, of fewer where one takes long.%n%n![How many times better the testkit is](results.svg)%n%n%s",
+                        "Measured on %s, with %d cores and JDK %s.%nEach value is the median of %d to %d JVMs.%nIf a measurement takes long, it gets fewer JVMs.%n%n![How many times better the testkit is](results.svg)%n%n%s",
                         LocalDate.now(ZoneOffset.UTC),
                         Runtime.getRuntime().availableProcessors(),
                         Runtime.version().feature(),
