@@ -1,4 +1,4 @@
-/** The journal of a cluster, as a test reads it. Entry interface: {@link io.embeddedcluster.history.Journal}. */
+/** What happened in a cluster, and what its clients did. Entry interfaces: {@link io.embeddedcluster.history.Journal} and {@link io.embeddedcluster.history.History}. */
 @NullMarked
 package io.embeddedcluster.history;
 

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.engine;
 
+import java.util.Optional;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
@@ -21,6 +23,11 @@ public interface ClusterHandle extends AutoCloseable {
 
     /** {@return what happened inside the cluster} */
     Journal journal();
+
+    /** {@return what the clients did; empty if the nodes do not record it} */
+    default Optional<History> history() {
+        return Optional.empty();
+    }
 
     /** {@return the faults of this cluster} */
     ClusterFaults faults();

@@ -1,0 +1,36 @@
+package io.embeddedcluster.history;
+
+import java.util.List;
+
+/**
+ * What the clients of a cluster have asked, and what they were answered. The nodes record it, so the application needs no change.
+ *
+ * <p>A history keeps 32 MiB in memory, and the rest in a temporary file until the cluster is closed.
+ *
+ * <p>Threading: any thread, several at a time.
+ */
+public interface History {
+
+    /** Records from now on, if the nodes do not record yet. */
+    void start();
+
+    /** {@return whether the nodes record} */
+    boolean isRecording();
+
+    /** Forgets all operations and effects so far. */
+    void clear();
+
+    /**
+     * Returns all operations, sorted by their beginning. An operation that has no answer yet has the outcome {@link Outcome#INFO}.
+     *
+     * @throws IllegalStateException if a part of the history is lost, because its file could not be written or read
+     */
+    List<Operation> operations();
+
+    /**
+     * Compares the operations with the data of the nodes.
+     *
+     * @return the findings, the most serious first, including the anomalies of the latest check of each list of effects; at most 100 of each name
+     */
+    List<Finding> findings();
+}
