@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.Faults;
@@ -454,20 +455,23 @@ public final class Cluster implements AutoCloseable {
      *     quorum node of a cluster without brokers answers
      */
     public CheckResult check() {
-        engine.requireOpen(NodeCapability.CHECK, "a check");
-        CheckResult result = checked();
-        if (!result.isValid()) {
-            throw new CheckFailedError(result, ClusterDescription.story(this, result));
-        }
-        return result;
+        return Checks.ofNodes(this, engine);
     }
 
-    private CheckResult checked() {
-        try {
-            return engine.check();
-        } catch (EngineException e) {
-            throw new TestkitException(e.getMessage() + "\n" + describe(), e);
-        }
+    /** {@return the checks of what an application has done with the records of topics} */
+    public <T> EffectsCheck<T> check(Effects<T> effects) {
+        return effects.checkOn(this);
+    }
+
+    /** {@return the list of effects with this name, such as {@code shipped}} Starts the {@link #history()}, if it is off. */
+    public <T> Effects<T> effects(String name) {
+        requireBrokers();
+        return new Effects<>(this, engine.history(), name);
+    }
+
+    /** {@return what Kafka clients have asked and were answered} While it is recorded, {@link #check()} also checks the delivery. */
+    public History history() {
+        return engine.history();
     }
 
     /** {@return the state of the cluster in some lines: nodes, roles, leaders, ISR, active faults} */

@@ -26,6 +26,7 @@ public final class ClusterBuilder {
     private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
     private final Map<String, String> users = new LinkedHashMap<>();
     private final Map<String, List<String>> acls = new LinkedHashMap<>();
+    private boolean hasHistory;
     private long seed;
     private long defaultSeed;
     private int brokerPortBase;
@@ -141,6 +142,16 @@ public final class ClusterBuilder {
     public ClusterBuilder acl(String user, String acl) {
         acls.computeIfAbsent(user, name -> new ArrayList<>())
                 .add(String.valueOf(acl)); // null is refused as any other wrong text
+        return this;
+    }
+
+    /**
+     * Decides whether the brokers record the {@linkplain Cluster#history() history} of their clients from the start.
+     *
+     * @param isRecorded false by default; then the system property {@code embeddedcluster.history=true} still switches it on
+     */
+    public ClusterBuilder history(boolean isRecorded) {
+        hasHistory = isRecorded;
         return this;
     }
 
@@ -284,8 +295,16 @@ public final class ClusterBuilder {
                 seed != 0 ? seed : defaultSeed,
                 brokerPortBase,
                 quorumPortBase);
+        boolean isRecorded = Engines.asksForHistory(defaultSettings) || hasHistory;
+        if (isRecorded && !supports(EngineCapability.HISTORY)) {
+            throw new IllegalArgumentException("history: true (expected: false, because only the engine " + Engines.EMBEDDED + " records a history)");
+        }
         try {
-            return new Cluster(Engines.start(engineName(), plan, defaultSettings));
+            Cluster cluster = new Cluster(Engines.start(engineName(), plan, defaultSettings));
+            if (isRecorded) {
+                cluster.history().start();
+            }
+            return cluster;
         } catch (IllegalStateException e) {
             throw new TestkitException(String.valueOf(e.getMessage()), e);
         }

@@ -60,7 +60,9 @@ public enum EngineCapability {
     /** The engine expires, disconnects, holds and moves sessions. */
     SESSION_FAULTS,
     /** The engine shows the tree of znodes. */
-    ZNODES;
+    ZNODES,
+    /** The engine records what clients ask and are answered, and checks the effects of applications. */
+    HISTORY;
 
     boolean isAmong(Collection<Capability> capabilities) {
         return capabilities.stream().anyMatch(capability -> capability.name().equals(name()));

@@ -127,7 +127,7 @@ final class TopicViews {
                         .toList());
     }
 
-    private static CommittedRecord committed(String topic, int partition, StoredRecord record) {
+    static CommittedRecord committed(String topic, int partition, StoredRecord record) {
         return new CommittedRecord(
                 topic,
                 partition,

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
@@ -72,6 +73,9 @@ final class ChaosRuns implements TestTemplateInvocationContextProvider {
                     .orElseThrow()
                     .cluster()
                     .cluster();
+            if (cluster.supports(EngineCapability.HISTORY)) {
+                cluster.history().start();
+            }
             // Neighbouring seeds give unrelated schedules.
             long seed = annotation.seed() != 0 ? annotation.seed() : cluster.seed() + number;
             FaultSchedule schedule = cluster.faults()

@@ -114,6 +114,12 @@ public @interface EmbeddedCluster {
     /** {@return configs for all {@link #topics()}, each as {@code key=value}; the configs of a topic override them} */
     String[] topicDefaults() default {};
 
+    /**
+     * {@return whether the brokers record what clients ask and are answered. Then {@code cluster.check()} also checks the delivery of records,
+     * and the failure of a test begins with what the history shows. {@code embeddedcluster.history=true} switches this on for all tests.}
+     */
+    boolean history() default false;
+
     /** {@return the seed of all random choices in the cluster; 0 for {@code embeddedcluster.seed}, or else a random seed} */
     long seed() default 0;
 

@@ -112,6 +112,12 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, KafkaHandle> {
                 .findFirst();
     }
 
+    /** A chaos test has a history without asking for it. */
+    @Override
+    public boolean keepsFailure(ExtensionContext test) {
+        return AnnotationSupport.isAnnotated(test.getTestMethod(), ChaosTest.class);
+    }
+
     /** {@return the znodes of the test; a cluster without brokers shows all znodes in its description} */
     @Override
     public String details(KafkaHandle kafka) {

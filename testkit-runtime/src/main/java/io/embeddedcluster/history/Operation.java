@@ -6,9 +6,9 @@ package io.embeddedcluster.history;
  *
  * @param client the client's name for itself, such as Kafka's {@code client.id}; for an effect, the name of the thread
  * @param node the node that got the request; empty for an effect
- * @param function {@code produce}, {@code fetch}, {@code commit}, {@code read-offset}, {@code join}, {@code assign}, {@code leave}, {@code
+ * @param function {@code produce}, {@code fetch}, {@code commit}, {@code read-offset}, {@code join}, {@code assign}, {@code heartbeat}, {@code leave}, {@code
  *     end-transaction} or {@code effect}
- * @param subject a partition such as {@code orders-0}; for {@code join}, {@code assign} and {@code leave}, the group; for {@code
+ * @param subject a partition such as {@code orders-0}; for {@code join}, {@code assign}, {@code heartbeat} and {@code leave}, the group; for {@code
  *     end-transaction}, the transactional id; for an effect, the name of its list
  * @param detail the other facts, as {@code key=value} with spaces between them
  * @param outcome what the client was told

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.handle;
 
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.EngineCapability;
+import java.util.Optional;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Node;
@@ -29,6 +32,11 @@ public record KafkaHandle(Cluster cluster) implements ClusterHandle {
     @Override
     public Journal journal() {
         return cluster.journal();
+    }
+
+    @Override
+    public Optional<History> history() {
+        return cluster.supports(EngineCapability.HISTORY) ? Optional.of(cluster.history()).filter(History::isRecording) : Optional.empty();
     }
 
     @Override

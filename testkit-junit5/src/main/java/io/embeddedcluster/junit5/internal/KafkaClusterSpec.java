@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5.internal;
 
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
@@ -33,10 +34,11 @@ import org.opentest4j.TestAbortedException;
  *
  * @param plan the nodes, without topics
  * @param topics the topics that a test class finds in the cluster
+ * @param hasHistory whether the brokers record what clients do
  * @param engine the name of the engine
  * @param settings the settings of the engine
  */
-public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String engine, Map<String, String> settings)
+public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, boolean hasHistory, String engine, Map<String, String> settings)
         implements ClusterSpec<KafkaHandle> {
 
     private static final String BROKERS = "brokers";
@@ -89,13 +91,14 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
         return new KafkaClusterSpec(
                 plan,
                 topics,
+                annotation.history(),
                 annotation.engine().isEmpty() ? Engines.defaultName(unlessSaid.settings()) : annotation.engine(),
                 unlessSaid.settings());
     }
 
     @Override
     public KafkaClusterSpec withoutContents() {
-        return new KafkaClusterSpec(plan, List.of(), engine, settings);
+        return new KafkaClusterSpec(plan, List.of(), hasHistory, engine, settings);
     }
 
     /** {@return the names of the topics} */
@@ -109,7 +112,7 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
         topics.forEach(cluster.cluster()::createTopic);
     }
 
-    /** Deletes all topics except those of groups and transactions. */
+    /** Deletes all topics except those of groups and transactions, and forgets the history. */
     @Override
     public void empty(KafkaHandle kafka) {
         Cluster cluster = kafka.cluster();
@@ -117,6 +120,7 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
                 .map(TopicView::name)
                 .filter(name -> !name.startsWith("__"))
                 .forEach(cluster::deleteTopic);
+        kafka.history().ifPresent(History::clear);
     }
 
     private static Map<String, String> passwords(User... users) {
@@ -165,6 +169,7 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
                     .observers(plan.observers())
                     .kafkaVersion(plan.kafkaVersion())
                     .security(SecurityProtocol.valueOf(plan.access().protocol()))
+                    .history(hasHistory)
                     .seed(plan.seed())
                     .engine(engine)
                     .defaultSettings(settings);

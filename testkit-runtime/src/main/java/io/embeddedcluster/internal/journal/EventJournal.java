@@ -55,6 +55,11 @@ public final class EventJournal implements Journal {
         return () -> watchers.remove(watcher);
     }
 
+    /** {@return the present time on the clock of the entries, in microseconds} */
+    public long nowMicros() {
+        return (clusterNanos.getAsLong() - startNanos) / 1_000L;
+    }
+
     /** Records an event of a node or of the whole cluster. */
     public void record(String node, String kind, String detail) {
         record(node, kind, detail, false);
@@ -66,7 +71,7 @@ public final class EventJournal implements Journal {
     }
 
     private synchronized JournalEntry record(String node, String kind, String detail, boolean isByTest) {
-        long millis = (clusterNanos.getAsLong() - startNanos) / 1_000_000L;
+        long millis = nowMicros() / 1_000L;
         Deque<JournalEntry> events = isByTest ? byTest : byCluster;
         if (events.size() == CAPACITY) {
             events.removeFirst();

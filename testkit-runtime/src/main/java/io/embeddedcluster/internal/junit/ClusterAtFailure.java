@@ -33,19 +33,24 @@ public final class ClusterAtFailure extends Exception {
         this.repeatCommand = repeatCommand;
     }
 
-    /** Adds the state to the exception of a failed test, unless it already has it. An error in this method does not hide the failure. */
-    static <C extends ClusterHandle> void attachTo(
-            Throwable failure, ClusterSystem<?, C> system, C cluster, ExtensionContext test) {
-        attachTo(failure, system, cluster, Optional.of(test));
+    /**
+     * Adds the state to the exception of a failed test, unless it already has it. An error in this method does not hide the failure.
+     *
+     * @param sinceMicros when the test began, on the clock of the history
+     * @return the exception to throw; a new one if it begins with findings of the history
+     */
+    static <C extends ClusterHandle> Throwable attachTo(
+            Throwable failure, ClusterSystem<?, C> system, C cluster, ExtensionContext test, long sinceMicros) {
+        return attachTo(failure, system, cluster, Optional.of(test), sinceMicros);
     }
 
     /** Does the same for a test that does not run on JUnit Jupiter. */
     public static <C extends ClusterHandle> void attachTo(Throwable failure, ClusterSystem<?, C> system, C cluster) {
-        attachTo(failure, system, cluster, Optional.empty());
+        attachTo(failure, system, cluster, Optional.empty(), 0);
     }
 
-    private static <C extends ClusterHandle> void attachTo(
-            Throwable failure, ClusterSystem<?, C> system, C cluster, Optional<ExtensionContext> test) {
+    private static <C extends ClusterHandle> Throwable attachTo(
+            Throwable failure, ClusterSystem<?, C> system, C cluster, Optional<ExtensionContext> test, long sinceMicros) {
         Optional<ClusterAtFailure> earlier = Arrays.stream(failure.getSuppressed())
                 .filter(ClusterAtFailure.class::isInstance)
                 .map(ClusterAtFailure.class::cast)
@@ -54,20 +59,24 @@ public final class ClusterAtFailure extends Exception {
         boolean isShown =
                 earlier.filter(report -> report.options.containsKey(seed)).isPresent();
         if (isShown || failure instanceof TestAbortedException) {
-            return;
+            return failure;
         }
         try {
             ClusterAtFailure report = earlier.orElseGet(
                     () -> new ClusterAtFailure(test.map(RepeatCommand::of).orElse("")));
-            report.clusters += story(system, cluster, String.valueOf(failure.getMessage()));
+            HistoryAtFailure history = HistoryAtFailure.of(cluster, sinceMicros);
+            report.clusters += history.report() + story(system, cluster, String.valueOf(failure.getMessage()));
             test.ifPresent(context -> report.addContext(failure, system, cluster, context));
             report.options.put(seed, Long.toString(cluster.seed()));
             report.options.putAll(system.parameters().systemProperties());
+            Throwable thrown = earlier.isPresent() || test.isEmpty() || system.keepsFailure(test.get()) ? failure : history.leading(failure);
             if (earlier.isEmpty()) {
-                failure.addSuppressed(report);
+                thrown.addSuppressed(report);
             }
+            return thrown;
         } catch (RuntimeException unable) {
             failure.addSuppressed(unable);
+            return failure;
         }
     }
 

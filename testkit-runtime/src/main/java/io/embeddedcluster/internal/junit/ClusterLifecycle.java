@@ -37,6 +37,7 @@ abstract class ClusterLifecycle extends FailureReports implements BeforeEachCall
         if (faults != before) {
             faults.testBegins();
             store.put(FaultCleanup.class, faults);
+            markBeginning(context);
             FilledFields.followCluster(system, context);
         }
     }

@@ -93,6 +93,11 @@ public interface ClusterSystem<A extends Annotation, C extends ClusterHandle> {
         return Optional.empty();
     }
 
+    /** {@return whether the exception of this test must keep its type, so that the findings of a history cannot come before its message} */
+    default boolean keepsFailure(ExtensionContext test) {
+        return false;
+    }
+
     /** {@return more about the state of a cluster, for the report of a failed test; may be empty} */
     default String details(C cluster) {
         return "";

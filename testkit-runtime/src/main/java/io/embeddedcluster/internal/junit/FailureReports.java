@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.ClusterHandle;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -81,14 +82,23 @@ abstract class FailureReports
     }
 
     private Throwable withCluster(ExtensionContext context, Throwable failure) {
-        attachCluster(system, context, failure);
-        return failure;
+        return withCluster(system, context, failure);
     }
 
-    private static <C extends ClusterHandle> void attachCluster(
-            ClusterSystem<?, C> system, ExtensionContext context, Throwable failure) {
-        ClusterDeclaration.find(system, context)
+    /** Remembers when a test begins, so that its failure does not show the findings of earlier tests. */
+    final void markBeginning(ExtensionContext test) {
+        ClusterDeclaration.find(system, test)
                 .flatMap(ClusterDeclaration::runningCluster)
-                .ifPresent(cluster -> ClusterAtFailure.attachTo(failure, system, cluster, context));
+                .flatMap(ClusterHandle::history)
+                .ifPresent(history -> ClusterDeclaration.store(system, test).put(History.class, history.nowMicros()));
+    }
+
+    private static <C extends ClusterHandle> Throwable withCluster(
+            ClusterSystem<?, C> system, ExtensionContext context, Throwable failure) {
+        Long sinceMicros = ClusterDeclaration.store(system, context).get(History.class, Long.class);
+        return ClusterDeclaration.find(system, context)
+                .flatMap(ClusterDeclaration::runningCluster)
+                .map(cluster -> ClusterAtFailure.attachTo(failure, system, cluster, context, sinceMicros == null ? 0 : sinceMicros))
+                .orElse(failure);
     }
 }

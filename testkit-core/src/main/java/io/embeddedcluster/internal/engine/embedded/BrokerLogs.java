@@ -59,6 +59,11 @@ final class BrokerLogs {
                 broker, partition, replica -> Optional.of(new Extent(replica.highWatermark(), replica.logEndOffset())));
     }
 
+    /** {@return all batches of a replica that leads or is about to lead, even if they are not committed; empty as for {@link #leaderLog}} */
+    Optional<LogPart> wholeLeaderLog(int broker, TopicPartition partition) {
+        return batches(broker, partition, replica -> Optional.of(new Extent(replica.promisedEnd(), replica.logEndOffset())));
+    }
+
     private Optional<ReplicaLog> log(
             int broker, TopicPartition partition, Function<ReplicaStatus, Optional<Extent>> extent) {
         return batches(broker, partition, extent).map(log -> ReplicaLog.of(broker, log.end(), log.content()));
@@ -104,5 +109,5 @@ final class BrokerLogs {
      *
      * @param end the end of the records that count as committed; exclusive
      */
-    private record LogPart(long end, LogContent content) {}
+    record LogPart(long end, LogContent content) {}
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
+import io.embeddedcluster.internal.engine.kafka.FindingsResult;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.check.ClusterCheck;
@@ -47,6 +49,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     private final BrokerGroups groups;
     private final BrokerTransactions transactions;
     private final QuorumEnsemble ensemble;
+    private final BrokerHistory history;
 
     /** Makes the engine of a running cluster. */
     public EmbeddedEngine(RunningCluster running) {
@@ -62,6 +65,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
         this.groups = new BrokerGroups(running);
         this.transactions = new BrokerTransactions(running);
         this.ensemble = new QuorumEnsemble(running);
+        this.history = new BrokerHistory(running);
     }
 
     @Override
@@ -192,7 +196,13 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public CheckResult check() {
-        return new ClusterCheck(RunningTruth.of(running)).result();
+        CheckResult result = new ClusterCheck(RunningTruth.of(running)).result();
+        return history.isRecording() ? FindingsResult.add(result, history.findingsOfClients()) : result;
+    }
+
+    @Override
+    public KafkaHistory history() {
+        return history;
     }
 
     @Override

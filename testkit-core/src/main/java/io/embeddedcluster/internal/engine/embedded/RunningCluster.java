@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.internal.recording.WireRecorder;
+import io.embeddedcluster.internal.recording.Recording;
+import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.check.AcknowledgementLedger;
 import io.embeddedcluster.internal.check.ZxidLedger;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -51,6 +54,7 @@ public final class RunningCluster {
     private final ClusterPlan plan;
     private final NodeSpecs specs;
     private final LiveNodes live;
+    private final Recording recording;
     private final DiskPolicy brokerDisk = new DiskPolicy(shareOfHeap(), true);
     private final AcknowledgementLedger ledger = new AcknowledgementLedger();
     private final ZxidLedger zxids = new ZxidLedger();
@@ -64,6 +68,7 @@ public final class RunningCluster {
         this.plan = plan;
         this.specs = new NodeSpecs(plan, seed); // checks all configs before anything starts
         this.live = new LiveNodes(seed);
+        this.recording = new Recording(live.journal()::nowMicros);
     }
 
     private static DiskSpace shareOfHeap() {
@@ -157,7 +162,12 @@ public final class RunningCluster {
                 BrokerName.of(id),
                 port(plan.brokerPortBase(), id),
                 brokerDisk,
-                host -> new BrokerProgram(specs.broker(id, quorum.size(), host, observers)));
+                host -> recorded(specs.broker(id, quorum.size(), host, observers), host));
+    }
+
+    private BrokerProgram recorded(BrokerNode broker, Host host) {
+        broker.requests().showTo(new WireRecorder(recording, host.name().value(), broker::image));
+        return new BrokerProgram(broker);
     }
 
     private NodeSlot<QuorumProgram> quorumSlot(int id) {
@@ -394,6 +404,10 @@ public final class RunningCluster {
         return specs.brokerSessionTimeout();
     }
 
+    Recording recording() {
+        return recording;
+    }
+
     /** {@return the nodes on their machines} */
     LiveNodes live() {
         return live;
@@ -433,6 +447,8 @@ public final class RunningCluster {
         if (trusted != null) {
             trusted.close();
         }
-        live.close();
+        try (recording) {
+            live.close();
+        }
     }
 }

@@ -25,11 +25,27 @@ public final class Engines {
     /** The setting that names the engine of a whole run. */
     public static final String ENGINE = "embeddedcluster.engine";
 
+    /** The setting that switches the history on for a whole run. */
+    private static final String HISTORY = "embeddedcluster.history";
+
     private Engines() {}
 
     /** {@return the name of the engine for clusters that do not name one} */
     public static String defaultName(Map<String, String> settings) {
         return setting(ENGINE, settings).orElse(EMBEDDED);
+    }
+
+    /**
+     * Returns whether all clusters of a run record their history.
+     *
+     * @throws IllegalArgumentException if the setting is neither true nor false
+     */
+    public static boolean asksForHistory(Map<String, String> settings) {
+        String value = setting(HISTORY, settings).orElse("false").strip();
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new IllegalArgumentException(HISTORY + ": \"" + value + "\" (expected: true or false)");
+        }
+        return value.equals("true");
     }
 
     /** {@return the names of all settings that select an engine or belong to one} */
@@ -38,7 +54,7 @@ public final class Engines {
     }
 
     private static Set<String> settingNames(List<EngineProvider> providers) {
-        Set<String> names = new TreeSet<>(Set.of(ENGINE));
+        Set<String> names = new TreeSet<>(Set.of(ENGINE, HISTORY));
         providers.forEach(provider -> names.addAll(provider.settingNames()));
         return names;
     }

@@ -31,5 +31,7 @@ public enum KafkaCapability implements Capability {
     /** The engine expires, disconnects, holds and moves sessions. */
     SESSION_FAULTS,
     /** The engine shows the tree of znodes. */
-    ZNODES
+    ZNODES,
+    /** The engine records what clients ask and are answered, and checks the effects of applications. */
+    HISTORY
 }

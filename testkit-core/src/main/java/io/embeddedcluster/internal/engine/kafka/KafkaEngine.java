@@ -71,6 +71,12 @@ public interface KafkaEngine extends Engine {
     /** {@return the metrics that clients pushed to the running brokers, oldest first} */
     List<PushedMetrics> pushedMetrics();
 
+    /** {@return what clients did; needs {@link KafkaCapability#HISTORY}} */
+    default KafkaHistory history() {
+        require(KafkaCapability.HISTORY, "a history");
+        throw new IllegalStateException("engine " + name() + " has the capability HISTORY, but no history");
+    }
+
     /** {@return the transactions} */
     Transactions transactions();
 

@@ -13,6 +13,7 @@ final class PendingResponse implements ConnectionState {
     private @Nullable Runnable replacement;
     private @Nullable Runnable whenAbandoned;
     private @Nullable Runnable nextRequestTask;
+    private @Nullable Runnable whenSent;
     private @Nullable String endReason;
 
     PendingResponse(KafkaConnection connection) {
@@ -28,11 +29,19 @@ final class PendingResponse implements ConnectionState {
         if (isReplaced() || !connection.endExchange(this)) {
             return;
         }
+        if (whenSent != null) {
+            whenSent.run();
+        }
         if (endReason == null) {
             connection.send(frame);
         } else {
             connection.sendLast(endReason, frame);
         }
+    }
+
+    /** Runs the task when the response leaves, instead of an earlier task. */
+    void onSent(Runnable task) {
+        whenSent = task;
     }
 
     /** Ends the request without a response, as Produce with acks=0 needs it. */

@@ -42,6 +42,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private final RequestContext context;
     private final Q body;
     private final PendingResponse pending;
+    private Exchange exchange = Exchange.NONE;
     private @Nullable EdgeRequest atEdge;
     private @Nullable Rights rights;
     private Duration throttle = Duration.ZERO;
@@ -65,7 +66,21 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
 
     /** Returns the same request, to be served another time. */
     Request<Q, R> copy() {
-        return new Request<>(dispatcher, handler, frame, context, body, pending);
+        Request<Q, R> copy = new Request<>(dispatcher, handler, frame, context, body, pending);
+        copy.exchange = exchange;
+        return copy;
+    }
+
+    /** Shows this request to an observer, unless another broker has sent it. */
+    void showTo(ExchangeObserver observer) {
+        if (!context.isInternal()) {
+            exchange = observer.begin(context, body);
+        }
+    }
+
+    /** {@return the receiver of facts about this request that its response does not show} */
+    public Exchange exchange() {
+        return exchange;
     }
 
     /** {@return the request as rules of the edge see it} */
@@ -312,6 +327,9 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private ByteBuffer[] encode(R response) {
         if (!throttle.isZero() && response instanceof Throttled throttled) {
             throttled.throttleTimeMs((int) Math.min(throttle.toMillis(), Integer.MAX_VALUE));
+        }
+        if (exchange != Exchange.NONE) {
+            pending.onSent(() -> exchange.answered(response)); // a fault may replace this response by a later one
         }
         // KIP-511: an unknown version of ApiVersions is answered as version 0.
         short version = isVersionServed() ? version() : 0;

@@ -45,6 +45,7 @@ public final class RequestDispatcher {
     private KafkaRelease release = KafkaRelease.NEWEST;
     private LoginRules loginRules = LoginRules.NONE;
     private @Nullable Authorizer authorizer;
+    private @Nullable ExchangeObserver observer;
 
     /**
      * Makes a dispatcher without handlers.
@@ -82,6 +83,11 @@ public final class RequestDispatcher {
     /** Checks the rights of clients. Other brokers may do everything. */
     public void requireRights(Authorizer rules) {
         authorizer = rules;
+    }
+
+    /** Shows an observer the later requests of clients. */
+    public void showTo(ExchangeObserver exchanges) {
+        observer = exchanges;
     }
 
     Rights rightsOf(Request<?, ?> request) {
@@ -218,6 +224,9 @@ public final class RequestDispatcher {
         if (release.refuses(request.api()) && !pending.connection().isInternal()) {
             request.refuse(ErrorCode.UNSUPPORTED_VERSION);
             return;
+        }
+        if (observer != null) {
+            request.showTo(observer);
         }
         InstalledRules rules = host.edge().rules();
         if (rules == null) {

@@ -40,7 +40,8 @@ public final class Records {
         return Buffers.joined(parts);
     }
 
-    ByteBuffer[] parts() {
+    /** {@return the buffers themselves, which the caller must not change} */
+    public ByteBuffer[] parts() {
         return parts;
     }
 

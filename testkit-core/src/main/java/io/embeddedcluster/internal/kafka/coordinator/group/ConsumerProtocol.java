@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @spec https://kafka.apache.org/protocol.html Kafka protocol guide: ConsumerProtocolSubscription, ConsumerProtocolAssignment
  */
-final class ConsumerProtocol {
+public final class ConsumerProtocol {
 
     /** The protocol type of groups whose members are consumers. */
     static final String CONSUMERS = "consumer";
@@ -59,7 +59,7 @@ final class ConsumerProtocol {
     }
 
     /** {@return the partitions of an assignment; empty if the bytes have another format. An assignment of no bytes has no partitions} */
-    static Optional<List<TopicPartition>> partitions(byte[] assignment) {
+    public static Optional<List<TopicPartition>> partitions(byte[] assignment) {
         if (assignment.length == 0) {
             return Optional.of(List.of());
         }

@@ -180,6 +180,7 @@ final class PendingFetch implements DelayedOperation {
         LinkedHashMap<FetchKey, FetchResponse.PartitionData> answers = new LinkedHashMap<>(2 * wanted.size());
         List<Integer> leaders = new ArrayList<>();
         for (WantedPartition one : wanted) {
+            request.exchange().read(one.topicPartition, one.fetch.fetchOffset());
             if (!context.isKnown(one.key, one.read)) {
                 answers.put(one.key, answer(one, leaders));
             }

@@ -83,6 +83,7 @@ final class PendingProduce {
                 .logAppendTimeMs(appended.appended().logAppendTimeMillis())
                 .logStartOffset(appended.logStartOffset());
         parts.add(part);
+        request.exchange().appended(part.topicPartition, appended.appended().baseOffset(), appended.leaderEpoch());
         if (acks != 0) {
             part.isWaiting = true;
             waiting++;

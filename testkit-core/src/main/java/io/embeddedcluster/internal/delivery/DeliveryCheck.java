@@ -1,0 +1,69 @@
+package io.embeddedcluster.internal.delivery;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.operation.Assigned;
+import io.embeddedcluster.internal.operation.Committed;
+import io.embeddedcluster.internal.operation.Heartbeat;
+import io.embeddedcluster.internal.operation.Joined;
+import io.embeddedcluster.internal.operation.KafkaOperation;
+import io.embeddedcluster.internal.operation.Left;
+import io.embeddedcluster.internal.operation.OffsetRead;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Finds all that a history shows about the delivery of records. The time is nearly linear in the number of operations. */
+public final class DeliveryCheck {
+
+    private final Evidence evidence;
+    private final Findings findings = new Findings();
+
+    private DeliveryCheck(Evidence evidence) {
+        this.evidence = evidence;
+    }
+
+    /** {@return the findings with their causes, the most serious first} */
+    public static List<Finding> of(Evidence evidence, List<JournalEntry> journal) {
+        DeliveryCheck check = new DeliveryCheck(evidence);
+        evidence.logs().forEach(check::partition);
+        check.offsets();
+        check.owners();
+        return check.findings.explainedBy(journal);
+    }
+
+    /** {@return the finding that says why there is no result} */
+    public static Finding incomplete(String reason, long nowMicros) {
+        return new Finding(FindingKind.INCOMPLETE_HISTORY.toString(), Finding.Status.UNKNOWN, reason, "", "", nowMicros, nowMicros, List.of());
+    }
+
+    private void partition(LeaderLog log) {
+        new WriteChecker(evidence, log, findings).check();
+        evidence.reads(log.partition()).forEach(new ReadChecker(log, findings)::check);
+    }
+
+    private void offsets() {
+        Map<GroupPartition, List<OffsetRead>> reads = evidence.grouped(OffsetRead.class, read -> new GroupPartition(read.group(), read.partition()));
+        evidence.grouped(Committed.class, commit -> new GroupPartition(commit.group(), commit.partition()))
+                .forEach((key, commits) -> new OffsetChecker(evidence, commits, findings).check(reads.getOrDefault(key, List.of())));
+    }
+
+    private void owners() {
+        Tenures.of(evidence).forEach(tenure -> evidence.log(tenure.partition).ifPresent(log -> new HandoverChecker(tenure, log, findings).check()));
+        Map<String, List<Left>> leaves = evidence.grouped(Left.class, left -> left.member().group());
+        Map<String, List<Joined>> joins = evidence.grouped(Joined.class, joined -> joined.member().group());
+        Map<String, List<Heartbeat>> heartbeats = evidence.grouped(Heartbeat.class, heartbeat -> heartbeat.member().group());
+        evidence.grouped(Assigned.class, assigned -> assigned.member().group()).forEach((group, assignments) -> {
+            List<Left> left = leaves.getOrDefault(group, List.of());
+            List<Assigned> classic = assignments.stream().filter(Assigned::isClassic).toList();
+            ClassicGroupChecker checker = new ClassicGroupChecker(findings);
+            checker.checkOwners(classic);
+            left.forEach(each -> checker.checkRestart(each, classic));
+            Stream.<List<? extends KafkaOperation>>of(assignments, left, joins.getOrDefault(group, List.of()), heartbeats.getOrDefault(group, List.of()))
+                    .<KafkaOperation>flatMap(List::stream)
+                    .sorted(Comparator.comparingLong(each -> each instanceof Assigned ? each.call().endMicros() : each.call().beginMicros()))
+                    .forEach(new OwnerChecker(findings)::add);
+        });
+    }
+}

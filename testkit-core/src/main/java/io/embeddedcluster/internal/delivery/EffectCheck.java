@@ -1,0 +1,191 @@
+package io.embeddedcluster.internal.delivery;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.kafka.record.LogRecord;
+import io.embeddedcluster.internal.operation.Effect;
+import io.embeddedcluster.internal.operation.Produced;
+import io.embeddedcluster.internal.operation.RecordText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Compares the effects of an application with the records of some topics. */
+public final class EffectCheck {
+
+    private final EffectQuestion question;
+    private final Collection<LeaderLog> logs;
+    private final long nowMicros;
+    private final Map<String, List<Effect>> effects = new LinkedHashMap<>();
+    private final EffectNames names;
+    private final Map<String, List<InputRecord>> records;
+    private final Deliveries deliveries;
+    private final Findings findings = new Findings();
+
+    private EffectCheck(EffectQuestion question, Evidence evidence, long nowMicros) {
+        this.question = question;
+        this.logs = evidence.logs();
+        this.nowMicros = nowMicros;
+        evidence.all(Effect.class)
+                .filter(effect -> effect.list().equals(question.list()))
+                .forEach(effect -> effects.computeIfAbsent(effect.value(), first -> new ArrayList<>(1)).add(effect));
+        names = EffectNames.of(question, logs, effects.keySet());
+        records = names.records(logs);
+        deliveries = new Deliveries(evidence);
+    }
+
+    /**
+     * Returns the reasons why the answer to a question is no, or unknown; the most serious first.
+     *
+     * @param evidence has the logs of the question's topics, and no others
+     */
+    public static List<Finding> of(EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
+        EffectCheck check = new EffectCheck(question, evidence, nowMicros);
+        boolean areAllMatched = check.match();
+        if (question.guarantee() == EffectQuestion.Guarantee.IN_ORDER_PER_KEY) {
+            check.order();
+        } else if (areAllMatched) { // otherwise the test may name the effects in another way than this check does
+            check.missing();
+        }
+        if (question.guarantee() == EffectQuestion.Guarantee.EXACTLY_ONCE) {
+            check.doubled();
+        }
+        return check.findings.explainedBy(journal);
+    }
+
+    /** {@return whether each effect has a record} */
+    private boolean match() {
+        boolean areAllMatched = true;
+        for (List<Effect> same : effects.values()) {
+            Effect effect = same.get(0);
+            List<InputRecord> known = recordsOf(effect.value());
+            if (known.isEmpty()) {
+                areAllMatched = false;
+                findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> unmatched(effect, "no record of " + String.join(", ", question.topics()) + " has this name" + whyNoRecord()));
+            } else if (known.stream().allMatch(record -> record.fate() == LeaderLog.Fate.ABORTED)) {
+                findings.broken(FindingKind.ABORTED_EFFECT, () -> story(known.get(0), effect, effect,
+                        had(effect) + " " + Story.at(effect.call()) + ", although its transaction was aborted: " + deliveries.whyAborted(known.get(0))));
+            } else if (known.stream().noneMatch(record -> record.fate().isValid())) {
+                findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> unmatched(effect, "the transaction of its record is still open"));
+            }
+        }
+        return areAllMatched;
+    }
+
+    private String whyNoRecord() {
+        if (logs.stream().anyMatch(log -> log.mayBeGone(0) || log.hadUncleanElection())) {
+            return "; retention, compaction or an unclean election may have removed the record";
+        }
+        return records.keySet().stream()
+                .findFirst()
+                .map(name -> " (expected: a name such as " + RecordText.quoted(name) + "; namedBy changes how records are named)")
+                .orElse("");
+    }
+
+    private void doubled() {
+        effects.forEach((name, same) -> {
+            List<InputRecord> valid = recordsOf(name).stream().filter(record -> record.fate().isValid()).toList();
+            if (same.size() > 1 && !valid.isEmpty()) {
+                findings.broken(FindingKind.DOUBLED_EFFECT, () -> doubled(same, valid));
+            }
+        });
+    }
+
+    private Story doubled(List<Effect> same, List<InputRecord> valid) {
+        Effect first = same.get(0);
+        Effect second = same.get(1);
+        Deliveries.Reason reason = deliveries.whyTwice(valid);
+        String times = same.size() == 2 ? " twice, " : " " + same.size() + " times, first ";
+        return story(valid.get(0), first, second, had(first) + times + Story.at(first.call()) + " and " + Story.at(second.call()) + ": " + reason.text()).inGroup(reason.group());
+    }
+
+    private void missing() {
+        records.forEach((name, same) -> {
+            if (!effects.containsKey(name)) {
+                same.stream().filter(InputRecord::isDue).findFirst().ifPresent(record -> findings.broken(FindingKind.MISSING_EFFECT, () -> missing(name, record)));
+            }
+        });
+        for (LeaderLog log : logs) {
+            deliveries.sends(log).stream().filter(Send::isMissing).forEach(send -> send.acknowledged().ifPresent(attempt -> lost(send, attempt)));
+        }
+    }
+
+    private Story missing(String name, InputRecord record) {
+        Deliveries.Reason reason = deliveries.whyNever(record);
+        return new Story(never(name) + reason.text(), record.log().partition().toString(), reason.group(), "", nowMicros, nowMicros);
+    }
+
+    /** The producer takes these records for written, so they count although no consumer can get them. */
+    private void lost(Send send, Produced attempt) {
+        String loss = "producer " + attempt.call().client() + " sent it to " + attempt.partition() + ", but it is lost: " + send.reasonOfLoss(attempt);
+        List<LogRecord> sent = attempt.batch().records();
+        if (sent.isEmpty()) {
+            findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> Story.of(attempt.partition(), attempt.call(), attempt.call(),
+                    "the history has not kept the contents of " + Story.of(attempt.batch()) + ", which may lack their effects: " + loss));
+        }
+        sent.stream()
+                .flatMap(record -> names.of(attempt.partition(), attempt.batch().producer().id(), record).stream())
+                .filter(name -> !effects.containsKey(name) && !records.containsKey(name))
+                .forEach(name -> findings.broken(FindingKind.MISSING_EFFECT, () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)));
+    }
+
+    /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
+    private void order() {
+        Map<List<Object>, Effect> furthest = new HashMap<>();
+        effects.forEach((name, same) -> {
+            Effect effect = same.get(0);
+            List<InputRecord> valid = recordsOf(name).stream().filter(record -> record.fate().isValid()).toList();
+            if (valid.stream().map(EffectCheck::lane).distinct().count() > 1) {
+                findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> unmatched(effect, "records of several keys or partitions have this name"));
+            } else if (!valid.isEmpty()) {
+                InputRecord record = valid.get(0);
+                Effect ahead = furthest.get(lane(record));
+                if (ahead == null || firstValid(ahead).offset() < record.offset()) {
+                    furthest.put(lane(record), effect);
+                } else {
+                    findings.broken(FindingKind.REORDERED_EFFECT, () -> reordered(effect, record, ahead));
+                }
+            }
+        });
+    }
+
+    private static List<Object> lane(InputRecord record) {
+        return List.of(record.log().partition(), record.key());
+    }
+
+    private InputRecord firstValid(Effect effect) {
+        return recordsOf(effect.value()).stream().filter(record -> record.fate().isValid()).findFirst().orElseThrow();
+    }
+
+    private Story reordered(Effect late, InputRecord record, Effect ahead) {
+        InputRecord later = firstValid(ahead);
+        return story(record, ahead, late,
+                had(late) + " " + Story.at(late.call()) + ", after " + RecordText.quoted(ahead.value()) + ", but its record comes first (" + record + ", before offset "
+                        + later.offset() + "): " + deliveries.whyReordered(record, later));
+    }
+
+    private List<InputRecord> recordsOf(String name) {
+        return records.getOrDefault(name, List.of());
+    }
+
+    private static String had(Effect effect) {
+        return RecordText.quoted(effect.value()) + " was " + effect.list();
+    }
+
+    private String never(String name) {
+        return RecordText.quoted(name) + " was never " + question.list() + ": ";
+    }
+
+    private static Story unmatched(Effect effect, String reason) {
+        long micros = effect.call().beginMicros();
+        return new Story(had(effect) + " " + Story.at(effect.call()) + ", but " + reason, "", "", effect.call().client(), micros, micros);
+    }
+
+    private static Story story(InputRecord record, Effect one, Effect other, String text) {
+        return Story.of(record.log().partition(), one.call(), other.call(), text);
+    }
+}

@@ -1,0 +1,74 @@
+package io.embeddedcluster.internal.delivery;
+
+import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.kafka.record.LogRecord;
+import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.operation.PartitionId;
+import io.embeddedcluster.internal.operation.RecordText;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the name by which an effect refers to its record. */
+final class EffectNames {
+
+    private final EffectQuestion.Naming naming;
+
+    private EffectNames(EffectQuestion.Naming naming) {
+        this.naming = naming;
+    }
+
+    /** Without a rule of the test, the name is the value of a record. It is the key if more effects match keys than values. */
+    static EffectNames of(EffectQuestion question, Collection<LeaderLog> logs, Set<String> effects) {
+        if (question.naming().isPresent()) {
+            return new EffectNames((topic, partition, record) -> question.naming().get().effectOf(topic, partition, record).map(RecordText::of));
+        }
+        EffectNames values = by(StoredRecord::value);
+        int matches = values.matches(logs, effects);
+        EffectNames keys = by(StoredRecord::key);
+        return matches < effects.size() && keys.matches(logs, effects) > matches ? keys : values;
+    }
+
+    private static EffectNames by(Function<StoredRecord, @Nullable ByteBuffer> part) {
+        return new EffectNames((topic, partition, record) -> Optional.ofNullable(part.apply(record)).map(RecordText::of));
+    }
+
+    private int matches(Collection<LeaderLog> logs, Set<String> effects) {
+        Set<String> unmatched = new HashSet<>(effects);
+        logs.forEach(log -> forEach(log, (name, record) -> unmatched.remove(name)));
+        return effects.size() - unmatched.size();
+    }
+
+    /** {@return the records with each name, in the order of their logs} */
+    Map<String, List<InputRecord>> records(Collection<LeaderLog> logs) {
+        Map<String, List<InputRecord>> records = new LinkedHashMap<>();
+        logs.forEach(log -> forEach(log, (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1)).add(record)));
+        return records;
+    }
+
+    private void forEach(LeaderLog log, BiConsumer<String, InputRecord> action) {
+        for (int i = 0; i < log.size(); i++) {
+            int index = i;
+            if (log.fate(index) != LeaderLog.Fate.MARKER) {
+                RecordBatch batch = log.batch(index);
+                batch.records().forEach(record -> of(log.partition(), batch.producerId(), record)
+                        .ifPresent(name -> action.accept(name, new InputRecord(log, index, record.offset(), record.key() == null ? "" : RecordText.of(record.key())))));
+            }
+        }
+    }
+
+    /** {@return the name of a record's effect; empty if the record should have no effect} */
+    Optional<String> of(PartitionId partition, long producerId, LogRecord record) {
+        return naming.effectOf(partition.topic(), partition.partition(), new StoredRecord(record.offset(), record.timestamp(), producerId, record.key(), record.value()));
+    }
+}

@@ -1,0 +1,81 @@
+package io.embeddedcluster.internal.delivery;
+
+import io.embeddedcluster.internal.operation.Assigned;
+import io.embeddedcluster.internal.operation.Committed;
+import io.embeddedcluster.internal.operation.Fetched;
+import io.embeddedcluster.internal.operation.Left;
+import io.embeddedcluster.internal.operation.OffsetRead;
+import io.embeddedcluster.internal.operation.PartitionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The time for which one member of a group has a partition, and what the member has fetched and committed meanwhile. */
+final class Tenure {
+
+    final Assigned assignment;
+    final PartitionId partition;
+
+    /** The tenure before this one; null if the history has none. */
+    final @Nullable Tenure previous;
+
+    /** The member's fetches, in their order. */
+    final List<Fetched> fetches = new ArrayList<>();
+
+    /** The committed offset that the member has read before its first fetch. */
+    @Nullable OffsetRead start;
+
+    @Nullable Committed lastCommit;
+
+    /** The member's request to leave the group, if it has ended this tenure. */
+    @Nullable Left leave;
+
+    Tenure(Assigned assignment, PartitionId partition, @Nullable Tenure previous) {
+        this.assignment = assignment;
+        this.partition = partition;
+        this.previous = previous;
+    }
+
+    String client() {
+        return assignment.call().client();
+    }
+
+    String group() {
+        return assignment.member().group();
+    }
+
+    /** {@return the latest earlier tenure whose member has got records} */
+    Optional<Tenure> previousReader() {
+        Tenure earlier = previous;
+        while (earlier != null && earlier.fetches.stream().noneMatch(Fetched::hasRecords)) {
+            earlier = earlier.previous;
+        }
+        return Optional.ofNullable(earlier);
+    }
+
+    /** {@return the first fetch with the record at this offset} */
+    Optional<Fetched> deliveryOf(long offset) {
+        return fetches.stream().filter(fetch -> fetch.delivers(offset)).findFirst();
+    }
+
+    /** {@return the end of the records that the member has got; exclusive} */
+    long fetchedEnd() {
+        return fetches.stream().filter(Fetched::hasRecords).mapToLong(Fetched::endOffset).max().orElse(0);
+    }
+
+    /** {@return how the tenure has ended, as the predicate of a sentence} */
+    String ending() {
+        if (leave == null) {
+            return "lost the partition in a rebalance";
+        }
+        return "left the group " + Story.at(leave.call()) + (leave.reason().isEmpty() ? "" : " (" + leave.reason().replaceAll("\\s+", " ") + ")");
+    }
+
+    /** {@return why the member has begun at the offset of its first fetch, if this offset is not the committed one} */
+    String reasonOfStart() {
+        return start != null && start.offset() == OffsetRead.NONE
+                ? "the group had no committed offset, so " + client() + " began at the end of the log (auto.offset.reset=latest)"
+                : client() + " asked for a later offset, after a seek or a reset of its offset";
+    }
+}

@@ -1,0 +1,176 @@
+package io.embeddedcluster.internal.engine.embedded;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.check.ReleasedRecords;
+import io.embeddedcluster.internal.delivery.DeliveryCheck;
+import io.embeddedcluster.internal.delivery.EffectCheck;
+import io.embeddedcluster.internal.delivery.Evidence;
+import io.embeddedcluster.internal.delivery.LeaderLog;
+import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
+import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
+import io.embeddedcluster.internal.kafka.metadata.TopicImage;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.model.TopicName;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.operation.Call;
+import io.embeddedcluster.internal.operation.Effect;
+import io.embeddedcluster.internal.operation.KafkaOperation;
+import io.embeddedcluster.internal.operation.PartitionId;
+import io.embeddedcluster.internal.operation.RecordText;
+import io.embeddedcluster.internal.operation.Sender;
+import io.embeddedcluster.internal.recording.Recording;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The history that our brokers record, and its checks. Threading: any thread but an event loop. */
+final class BrokerHistory implements KafkaHistory {
+
+    private final RunningCluster running;
+    private final Recording recording;
+    private final Map<String, Long> effectCounts = new ConcurrentHashMap<>();
+    private final Map<String, List<Finding>> latestOfEffects = new ConcurrentHashMap<>();
+
+    BrokerHistory(RunningCluster running) {
+        this.running = running;
+        this.recording = running.recording();
+    }
+
+    @Override
+    public void start() {
+        requireOpen();
+        recording.start();
+    }
+
+    @Override
+    public boolean isRecording() {
+        return recording.isOn();
+    }
+
+    @Override
+    public long nowMicros() {
+        return recording.tick();
+    }
+
+    @Override
+    public void clear() {
+        recording.clear();
+        effectCounts.clear();
+        latestOfEffects.clear();
+    }
+
+    @Override
+    public List<Operation> operations() {
+        requireOpen();
+        return recording.operations().stream().map(KafkaOperation::view).toList();
+    }
+
+    /** An application may still be at work while its cluster closes. Its effects are then dropped. */
+    @Override
+    public void addEffect(String list, String value) {
+        long micros = recording.tick();
+        Call call = new Call(new Sender(Thread.currentThread().getName(), "", ""), micros, micros, ErrorCode.NONE);
+        recording.add(new Effect(call, list, RecordText.of(value)));
+        effectCounts.merge(list, 1L, Long::sum);
+    }
+
+    @Override
+    public long effectCount(String list) {
+        return effectCounts.getOrDefault(list, 0L);
+    }
+
+    @Override
+    public List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        new TreeMap<>(latestOfEffects).values().forEach(findings::addAll);
+        findings.addAll(findingsOfClients());
+        findings.sort(Comparator.comparing(Finding::status));
+        return findings;
+    }
+
+    /** {@return the findings without those of effects} */
+    List<Finding> findingsOfClients() {
+        return running.brokers().isEmpty() ? List.of() : check(topic -> !TopicName.isInternal(topic), evidence -> DeliveryCheck.of(evidence, running.live().journal().entries()));
+    }
+
+    @Override
+    public List<Finding> check(EffectQuestion question) {
+        List<Finding> findings = check(question.topics()::contains, evidence -> EffectCheck.of(question, evidence, running.live().journal().entries(), nowMicros()));
+        latestOfEffects.put(question.list(), findings);
+        return findings;
+    }
+
+    /** Reads the operations first. Otherwise a record that is acknowledged in between would look lost. */
+    private List<Finding> check(Predicate<String> topics, Function<Evidence, List<Finding>> check) {
+        requireOpen();
+        Evidence evidence;
+        try {
+            evidence = evidence(operationsOrReason(), topics);
+        } catch (EngineException incomplete) {
+            return List.of(DeliveryCheck.incomplete(String.valueOf(incomplete.getMessage()), nowMicros()));
+        }
+        return check.apply(evidence);
+    }
+
+    private List<KafkaOperation> operationsOrReason() {
+        try {
+            return recording.operations();
+        } catch (IllegalStateException lost) {
+            throw new EngineException("a part of the history is lost: " + lost.getMessage(), lost);
+        }
+    }
+
+    private Evidence evidence(List<KafkaOperation> operations, Predicate<String> topics) {
+        MetadataImage image = running.image().orElseThrow(() -> new EngineException("no broker answers; start or resume one before the check"));
+        List<LeaderLog> logs = new ArrayList<>();
+        boolean mayCoordinatorsHaveLost = false;
+        for (TopicImage topic : image.topics().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                PartitionId id = new PartitionId(topic.name(), topic.topicId(), partition.partition());
+                mayCoordinatorsHaveLost |= TopicName.isInternal(topic.name()) && !uncleanEpochs(id).isEmpty();
+                if (topics.test(topic.name())) {
+                    log(id, partition.leader()).ifPresent(logs::add);
+                }
+            }
+        }
+        return new Evidence(operations, logs, mayCoordinatorsHaveLost);
+    }
+
+    /** {@return the log; empty if its topic is being deleted} */
+    private Optional<LeaderLog> log(PartitionId id, int leader) {
+        Optional<BrokerLogs.LogPart> whole = Optional.of(leader)
+                .filter(broker -> broker != PartitionImage.NO_LEADER)
+                .flatMap(broker -> new BrokerLogs(running).wholeLeaderLog(broker, new TopicPartition(id.topic(), id.partition())));
+        String topicId = id.topicId().toString();
+        if (running.ledger().isDeletionAsked(topicId)) {
+            return Optional.empty();
+        }
+        BrokerLogs.LogPart log = whole.orElseThrow(() -> new EngineException(id + " has no running leader; wait for one before the check"));
+        if (!log.content().damage().isEmpty()) {
+            throw new EngineException("the log of " + id + " has " + log.content().damage().get(0));
+        }
+        ReleasedRecords released = running.ledger().released(topicId, id.partition());
+        return Optional.of(new LeaderLog(id, log.content().batches(), log.end(), Math.max(released.deletedBefore(), released.compactedBefore()), uncleanEpochs(id)));
+    }
+
+    private SortedSet<Integer> uncleanEpochs(PartitionId id) {
+        return running.ledger().uncleanEpochs(id.topicId().toString(), id.partition());
+    }
+
+    private void requireOpen() {
+        if (running.live().isClosed()) {
+            throw new IllegalStateException("the cluster is closed");
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.embeddedcluster.internal.operation;
+
+import io.embeddedcluster.history.Operation;
+
+/** One part of a request, with its answer. A request about several partitions has an operation for each partition. */
+public sealed interface KafkaOperation
+        permits Produced, Fetched, Committed, OffsetRead, Joined, Assigned, Heartbeat, Left, TransactionEnded, Effect {
+
+    /** {@return when the request came, and how it was answered} */
+    Call call();
+
+    /** {@return the operation as users see it} */
+    Operation view();
+
+    /** Writes the components after the call. */
+    void write(OperationWriter out);
+}

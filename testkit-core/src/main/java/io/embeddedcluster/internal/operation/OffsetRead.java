@@ -1,0 +1,28 @@
+package io.embeddedcluster.internal.operation;
+
+import io.embeddedcluster.history.Operation;
+
+/**
+ * A coordinator has told a client the committed offset of a group.
+ *
+ * @param offset the offset; {@link #NONE} if the group has none
+ */
+public record OffsetRead(Call call, String group, PartitionId partition, long offset) implements KafkaOperation {
+
+    /** The group has no committed offset. */
+    public static final long NONE = -1;
+
+    static OffsetRead read(Call call, OperationReader in) {
+        return new OffsetRead(call, in.text(), in.partition(), in.number());
+    }
+
+    @Override
+    public void write(OperationWriter out) {
+        out.text(group).partition(partition).number(offset);
+    }
+
+    @Override
+    public Operation view() {
+        return call.view("read-offset", partition, "group=" + group + " offset=" + offset);
+    }
+}

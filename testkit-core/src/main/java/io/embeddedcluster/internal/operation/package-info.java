@@ -1,0 +1,7 @@
+/**
+ * The operations of Kafka clients as a history keeps them, and their bytes. Entry interface: {@link io.embeddedcluster.internal.operation.KafkaOperation}. Threading: all values are immutable.
+ */
+@NullMarked
+package io.embeddedcluster.internal.operation;
+
+import org.jspecify.annotations.NullMarked;
