@@ -1,5 +1,7 @@
 package io.embeddedcluster.reference;
 
+import java.util.Objects;
+import io.embeddedcluster.internal.delivery.FindingKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
@@ -126,7 +128,7 @@ class ReferenceTest {
                 - [Kafka's API](#kafkas-api)
                 - [ZooKeeper's operations](#zookeepers-operations)
                 - [Configs of topics](#configs-of-topics), [of groups](#configs-of-groups), [of brokers](#configs-of-brokers), [of quorum nodes](#configs-of-quorum-nodes)
-                - [Anomalies](#anomalies)
+                - [Anomalies](#anomalies), [findings of a history](#findings-of-a-history)
                 - [Faults](#faults)
                 - [Redis commands](#redis-commands), [configs of Redis servers](#configs-of-redis-servers)
 
@@ -169,6 +171,12 @@ class ReferenceTest {
                 `cluster.check()` finds these errors of a cluster.
 
                 %s
+                ## Findings of a history
+
+                A [history](history.md) shows these findings, the most serious first.
+                A finding that is not allowed fails the check.
+
+                %s
                 ## Faults
 
                 `cluster.faults()` returns a `Faults`, which also has the methods of `ClusterFaults`.
@@ -183,6 +191,7 @@ class ReferenceTest {
                         configs(BrokerConfig.DEFAULTS.entries()),
                         quorumConfigs(),
                         anomalyTable(),
+                        findings(),
                         faults());
     }
 
@@ -245,6 +254,13 @@ class ReferenceTest {
         Table table = new Table("Anomaly", "Meaning");
         anomalies()
                 .forEach(anomaly -> table.row(code(anomaly.group(1)), SourceDocumentation.sentence(anomaly.group(2))));
+        return table;
+    }
+
+    private static Table findings() throws IOException {
+        Table table = new Table("Finding", "Meaning");
+        Map<String, String> meanings = SourceDocumentation.of(FindingKind.class).members();
+        Stream.of(FindingKind.values()).forEach(kind -> table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name()))));
         return table;
     }
 

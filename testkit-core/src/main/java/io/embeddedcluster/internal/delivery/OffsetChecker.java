@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.delivery;
 
+import java.util.ArrayList;
 import io.embeddedcluster.internal.operation.Call;
 import io.embeddedcluster.internal.operation.Committed;
 import io.embeddedcluster.internal.operation.OffsetRead;
@@ -24,6 +25,9 @@ final class OffsetChecker {
     /** The acknowledged commits outside of transactions, in the order of their answers. */
     private final List<Committed> certain;
 
+    /** For each commit of {@link #certain}, the commit that began last among this one and the earlier ones. */
+    private final List<Committed> latestBegun = new ArrayList<>();
+
     OffsetChecker(Evidence evidence, List<Committed> commits, Findings findings) {
         this.evidence = evidence;
         this.findings = findings;
@@ -32,6 +36,11 @@ final class OffsetChecker {
                 .filter(OffsetChecker::isCertain)
                 .sorted(Comparator.comparingLong(commit -> commit.call().endMicros()))
                 .toList();
+        Committed latest = null;
+        for (Committed commit : certain) {
+            latest = latest == null || latest.call().beginMicros() < commit.call().beginMicros() ? commit : latest;
+            latestBegun.add(latest);
+        }
     }
 
     private static boolean isCertain(Committed commit) {
@@ -58,7 +67,7 @@ final class OffsetChecker {
     /** @param firstRead its offset may come from a commit before the history began */
     private void checkRead(OffsetRead read, OffsetRead firstRead) {
         int count = Search.firstIndex(certain, commit -> commit.call().endMicros() > read.call().beginMicros());
-        Optional<Committed> latest = count == 0 ? Optional.empty() : Optional.of(certain.get(count - 1));
+        Optional<Committed> latest = count == 0 ? Optional.empty() : Optional.of(latestBegun.get(count - 1));
         List<Committed> sources = byOffset.getOrDefault(read.offset(), List.of()).stream()
                 .filter(commit -> commit.call().beginMicros() < read.call().endMicros())
                 .toList();

@@ -23,15 +23,32 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  */
 class MistakesPage implements InvocationInterceptor {
 
+    /** With this configuration parameter, the tests fail as they are, for {@link MistakesWithHistoryTest}. */
+    static final String HISTORY = "embeddedcluster.history";
+
     private static final Pattern OUTPUT_AND_TEST =
             Pattern.compile("```text\n(.*?)```.*?/pitfalls/(\\w+)\\.java\\)", Pattern.DOTALL);
 
+    private static final Pattern CAUSE_AND_TEST = Pattern.compile("\n> ([^\n]*)\n.*?/pitfalls/(\\w+)\\.java\\)", Pattern.DOTALL);
     private static final int JOURNAL_LINES = 50;
 
     /** {@return the outputs on the page, by the simple name of the test class} */
     static Map<String, String> outputs() throws IOException {
+        return byTest(OUTPUT_AND_TEST);
+    }
+
+    /** {@return the beginnings of the failures with a history, by the simple name of the test class} */
+    static Map<String, String> causes() throws IOException {
+        return byTest(CAUSE_AND_TEST);
+    }
+
+    static List<String> parts(String output) {
+        return List.of(output.strip().split("\\s*…\\s*"));
+    }
+
+    private static Map<String, String> byTest(Pattern textAndTest) throws IOException {
         String page = Files.readString(Path.of("..", "docs", "mistakes.md"));
-        return OUTPUT_AND_TEST
+        return textAndTest
                 .matcher(page)
                 .results()
                 .collect(Collectors.toMap(match -> match.group(2), match -> match.group(1)));
@@ -40,7 +57,11 @@ class MistakesPage implements InvocationInterceptor {
     @Override
     public void interceptTestMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> call, ExtensionContext context)
-            throws IOException {
+            throws Throwable {
+        if (context.getConfigurationParameter(HISTORY).isPresent()) {
+            test.proceed();
+            return;
+        }
         String name = context.getRequiredTestClass().getSimpleName();
         assertThat(outputs()).containsKey(name);
 
@@ -48,7 +69,7 @@ class MistakesPage implements InvocationInterceptor {
 
         assertThat(failure).as("failure of an application that makes a mistake").isNotNull();
         String printed = printed(failure, call);
-        List<String> parts = List.of(outputs().get(name).strip().split("\\s*…\\s*"));
+        List<String> parts = parts(outputs().get(name));
         // A real Kafka writes nothing into the journal. The application must fail there in the same way.
         assertThat(printed).containsSubsequence(printed.contains(" engine=") ? parts.subList(0, 1) : parts);
     }

@@ -1,0 +1,210 @@
+package io.embeddedcluster.internal.delivery;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.kafka.log.TransactionMarker;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.model.Uuid;
+import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
+import io.embeddedcluster.internal.operation.AbortedStart;
+import io.embeddedcluster.internal.operation.Assigned;
+import io.embeddedcluster.internal.operation.Call;
+import io.embeddedcluster.internal.operation.Committed;
+import io.embeddedcluster.internal.operation.Effect;
+import io.embeddedcluster.internal.operation.Fetched;
+import io.embeddedcluster.internal.operation.KafkaOperation;
+import io.embeddedcluster.internal.operation.Left;
+import io.embeddedcluster.internal.operation.Member;
+import io.embeddedcluster.internal.operation.OffsetRead;
+import io.embeddedcluster.internal.operation.PartitionId;
+import io.embeddedcluster.internal.operation.Produced;
+import io.embeddedcluster.internal.operation.ProducerEpoch;
+import io.embeddedcluster.internal.operation.RecordText;
+import io.embeddedcluster.internal.operation.Sender;
+import io.embeddedcluster.internal.operation.SentBatch;
+import io.embeddedcluster.internal.operation.TransactionEnded;
+import io.embeddedcluster.internal.recording.Recording;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Writes a history of one partition by hand, together with the log of its leader. All operations go through a real recording. */
+final class Past {
+
+    static final PartitionId ORDERS = new PartitionId("orders", new Uuid(1, 1), 0);
+    static final String GROUP = "shipping";
+    static final ProducerEpoch PRODUCER = new ProducerEpoch(7, (short) 0);
+
+    private final Recording recording = new Recording(() -> 0);
+    private final List<RecordBatch> log = new ArrayList<>();
+    private final SortedSet<Integer> uncleanEpochs = new TreeSet<>();
+    private long nowMicros;
+    private String node = "broker-1";
+    private int connection;
+    private int leaderEpoch;
+    private long releasedEnd;
+    private boolean mayCoordinatorsHaveLost;
+
+    Past() {
+        recording.start();
+    }
+
+    static RecordBatchBuilder batch(String value) {
+        return new RecordBatchBuilder().add(0, null, value);
+    }
+
+    static RecordBatchBuilder idempotent(String value, int sequence) {
+        return batch(value).producer(PRODUCER.id(), PRODUCER.epoch(), sequence);
+    }
+
+    /** {@return a request that has just been answered} */
+    Call call(String client, ErrorCode error) {
+        Call call = unanswered(client);
+        return call.answered(call.beginMicros() + 1_000, error.code());
+    }
+
+    Call ok(String client) {
+        return call(client, ErrorCode.NONE);
+    }
+
+    Call unanswered(String client) {
+        nowMicros += 2_000;
+        return Call.begun(new Sender(client, "port " + connection, node), nowMicros);
+    }
+
+    Past add(KafkaOperation operation) {
+        recording.add(operation);
+        return this;
+    }
+
+    /** Later requests go to this broker. */
+    Past at(String broker) {
+        node = broker;
+        return this;
+    }
+
+    Past reconnect() {
+        connection++;
+        return this;
+    }
+
+    long end() {
+        return log.isEmpty() ? 0 : log.get(log.size() - 1).lastOffset() + 1;
+    }
+
+    Past append(Call call, int acks, RecordBatchBuilder builder) {
+        RecordBatch batch = builder.build();
+        add(new Produced(call, ORDERS, SentBatch.of(batch), acks, end(), leaderEpoch));
+        log.add(batch.placedAt(end(), leaderEpoch));
+        return this;
+    }
+
+    Past write(RecordBatchBuilder batch) {
+        return append(ok("shop"), Produced.ACKS_ALL, batch);
+    }
+
+    Past write(String... values) {
+        Stream.of(values).forEach(value -> write(batch(value)));
+        return this;
+    }
+
+    Past refuse(RecordBatchBuilder batch) {
+        return add(new Produced(call("shop", ErrorCode.NOT_LEADER_OR_FOLLOWER), ORDERS, SentBatch.of(batch.build()), Produced.ACKS_ALL, Produced.NOT_APPENDED, -1));
+    }
+
+    /** The next leader has the log only up to this offset. */
+    Past elect(long endOffset) {
+        log.removeIf(batch -> batch.baseOffset() >= endOffset);
+        leaderEpoch++;
+        return this;
+    }
+
+    Past electUncleanly(long endOffset) {
+        uncleanEpochs.add(elect(endOffset).leaderEpoch);
+        return this;
+    }
+
+    Past electCoordinatorUncleanly() {
+        mayCoordinatorsHaveLost = true;
+        return this;
+    }
+
+    Past deleteBefore(long offset) {
+        log.removeIf(batch -> batch.baseOffset() < offset);
+        releasedEnd = offset;
+        return this;
+    }
+
+    Past marker(boolean isCommit) {
+        log.add(new TransactionMarker(isCommit, 0).batch(PRODUCER.id(), PRODUCER.epoch(), 0).sent().placedAt(end(), leaderEpoch));
+        return this;
+    }
+
+    Past endTransaction(boolean isCommit) {
+        return add(new TransactionEnded(ok("shop"), "billing", PRODUCER, isCommit));
+    }
+
+    Past fetch(String client, long offset, long end) {
+        return add(new Fetched(ok(client), ORDERS, false, offset, offset, end, leaderEpoch, List.of()));
+    }
+
+    Past fetchCommitted(long offset, long end, AbortedStart... aborted) {
+        return add(new Fetched(ok("a"), ORDERS, true, offset, offset, end, leaderEpoch, List.of(aborted)));
+    }
+
+    Past commit(String client, long offset) {
+        return add(new Committed(ok(client), GROUP, ORDERS, offset, ProducerEpoch.NONE));
+    }
+
+    Past readOffset(String client, long offset) {
+        return add(new OffsetRead(ok(client), GROUP, ORDERS, offset));
+    }
+
+    static Member member(String client) {
+        return new Member(GROUP, client, false);
+    }
+
+    Past assign(String client, int generation, PartitionId... partitions) {
+        return add(new Assigned(ok(client), member(client), generation, true, List.of(partitions)));
+    }
+
+    /** A member gets the partition, and reads the committed offset. */
+    Past takeOver(String client, int generation, long committed) {
+        return assign(client, generation, ORDERS).readOffset(client, committed);
+    }
+
+    Past leave(String client) {
+        return add(new Left(ok(client), member(client), "too slow"));
+    }
+
+    Past ship(String... values) {
+        Stream.of(values).forEach(value -> add(new Effect(ok("main"), "shipped", RecordText.of(value))));
+        return this;
+    }
+
+    private Evidence evidence() {
+        return new Evidence(recording.operations(), List.of(new LeaderLog(ORDERS, log, end(), releasedEnd, uncleanEpochs)), mayCoordinatorsHaveLost);
+    }
+
+    List<Finding> findings(JournalEntry... journal) {
+        return DeliveryCheck.of(evidence(), List.of(journal));
+    }
+
+    List<Finding> findings(EffectQuestion.Guarantee guarantee) {
+        return EffectCheck.of(new EffectQuestion("shipped", List.of(ORDERS.topic()), guarantee, Optional.empty()), evidence(), List.of(), nowMicros);
+    }
+
+    /** {@return each finding as its status, its name and its story} */
+    static List<String> lines(List<Finding> findings) {
+        return findings.stream().map(finding -> finding.status() + " " + finding).toList();
+    }
+
+    void close() {
+        recording.close();
+    }
+}
