@@ -458,11 +458,6 @@ public final class Cluster implements AutoCloseable {
         return Checks.ofNodes(this, engine);
     }
 
-    /** {@return the checks of what an application has done with the records of topics} */
-    public <T> EffectsCheck<T> check(Effects<T> effects) {
-        return effects.checkOn(this);
-    }
-
     /** {@return the list of effects with this name, such as {@code shipped}} Starts the {@link #history()}, if it is off. */
     public <T> Effects<T> effects(String name) {
         requireBrokers();

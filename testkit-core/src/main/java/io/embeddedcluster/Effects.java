@@ -12,7 +12,7 @@ import java.util.Optional;
  * Effects<String> shipped = cluster.effects("shipped");
  * Shop shop = new Shop(cluster.clientProperties(), shipped::add);
  * …
- * cluster.check(shipped).happenedOnceFor("orders");
+ * shipped.check().happenedOnceFor("orders");
  * }</pre>
  *
  * <p>Effects are a part of the cluster's history, and last as long as the cluster. Lists with the same name are the same list.
@@ -51,10 +51,8 @@ public final class Effects<T> {
         return history.effectCount(name);
     }
 
-    EffectsCheck<T> checkOn(Cluster owner) {
-        if (owner != cluster) {
-            throw new IllegalArgumentException("the effects " + name + " belong to another cluster (expected: effects of " + owner + ")");
-        }
+    /** {@return the checks that compare these effects with the records of topics} */
+    public EffectsCheck<T> check() {
         return new EffectsCheck<>(cluster, history, name, Optional.empty());
     }
 

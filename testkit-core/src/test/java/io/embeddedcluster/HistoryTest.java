@@ -148,15 +148,15 @@ class HistoryTest {
             try (KafkaConsumer<String, String> a = consumer(cluster, "client.id=a")) {
                 take(a, 1).forEach(shipped::add);
             }
-            assertThat(cluster.check(shipped).happenedOnceFor("orders").summary()).isEqualTo("1 effects shipped for orders");
+            assertThat(shipped.check().happenedOnceFor("orders").summary()).isEqualTo("1 effects shipped for orders");
             try (KafkaConsumer<String, String> b = consumer(cluster, "client.id=b")) {
                 take(b, 1).forEach(cluster.effects("shipped")::add);
             }
 
             assertThat(shipped.count()).isEqualTo(2);
-            cluster.check(shipped).atLeastOnce("orders");
-            cluster.check(shipped).inOrderPerKey("orders");
-            assertThatThrownBy(() -> cluster.check(shipped).happenedOnceFor("orders"))
+            shipped.check().atLeastOnce("orders");
+            shipped.check().inOrderPerKey("orders");
+            assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders"))
                     .isInstanceOf(CheckFailedError.class)
                     .message()
                     .startsWith("doubled-effect: \"order-7\" was shipped twice")
@@ -183,7 +183,7 @@ class HistoryTest {
             take(careful, 1).forEach(billed::add);
             careful.unsubscribe();
 
-            cluster.check(billed).happenedOnceFor("orders");
+            billed.check().happenedOnceFor("orders");
             assertThat(cluster.history().findings()).isEmpty();
             assertThat(lines(cluster)).contains("shop end-transaction shop OK result=abort", "shop commit orders-0 OK group=shipping offset=0");
 
@@ -191,7 +191,7 @@ class HistoryTest {
             try (KafkaConsumer<String, String> careless = consumer(cluster, "client.id=careless")) {
                 take(careless, 2).forEach(shipped::add);
             }
-            assertThatThrownBy(() -> cluster.check(shipped).atLeastOnce("orders"))
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("orders"))
                     .hasMessageStartingWith("aborted-effect: \"aborted\" was shipped")
                     .hasMessageContaining("consumer careless fetched offset 0 of orders-0 with isolation.level=read_uncommitted");
         }
@@ -203,10 +203,10 @@ class HistoryTest {
             send(cluster, "order 1", "advertisement", "order 2");
             Effects<Long> shipped = cluster.effects("shipped");
             shipped.add(1L);
-            EffectsCheck<Long> byNumber = cluster.check(shipped)
+            EffectsCheck<Long> byNumber = shipped.check()
                     .namedBy(record -> record.valueText().filter(text -> text.startsWith("order")).map(text -> Long.valueOf(text.substring(6))));
 
-            assertThatThrownBy(() -> cluster.check(shipped).happenedOnceFor("orders"))
+            assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders"))
                     .isInstanceOf(TestkitException.class)
                     .hasMessageContainingAll("the result of the check is unknown", "no record of orders has this name", "namedBy");
             assertThatThrownBy(() -> byNumber.happenedOnceFor("orders")).hasMessageStartingWith("missing-effect: \"2\" was never shipped");
@@ -217,19 +217,17 @@ class HistoryTest {
 
     @Test
     void wrongUseGetsAClearError() {
-        try (Cluster cluster = recorded().brokers(2).topic(TopicSpec.of("alone", 1, 1)).start();
-                Cluster other = Cluster.builder().start()) {
+        try (Cluster cluster = recorded().brokers(2).topic(TopicSpec.of("alone", 1, 1)).start()) {
             Effects<String> shipped = cluster.effects("shipped");
 
             assertThatThrownBy(() -> cluster.effects(" ")).hasMessageContaining("expected: a word such as shipped");
-            assertThatThrownBy(() -> cluster.check(shipped).atLeastOnce("order")).hasMessageStartingWith("there is no topic order");
-            assertThatThrownBy(() -> other.check(shipped)).hasMessageContaining("belong to another cluster");
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("order")).hasMessageStartingWith("there is no topic order");
             assertThatThrownBy(() -> recorded().defaultSettings(Map.of("embeddedcluster.history", "yes")).start())
                     .hasMessage("embeddedcluster.history: \"yes\" (expected: true or false)");
             assertThatThrownBy(() -> recorded().engine("existing").start()).hasMessageContaining("only the engine embedded records a history");
 
             cluster.leaderOf("alone", 0).kill();
-            assertThatThrownBy(() -> cluster.check(shipped).atLeastOnce("alone")).hasMessageContaining("unknown: alone-0 has no running leader");
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("alone")).hasMessageContaining("unknown: alone-0 has no running leader");
         }
     }
 
@@ -273,7 +271,7 @@ class HistoryTest {
         }
         assertThat(cluster.history().operations()).as(cluster.toString()).extracting(Operation::function).contains("produce", "fetch", "assign", "effect");
         cluster.check();
-        cluster.check(shipped).atLeastOnce("orders");
-        cluster.check(shipped).inOrderPerKey("orders");
+        shipped.check().atLeastOnce("orders");
+        shipped.check().inOrderPerKey("orders");
     }
 }

@@ -73,7 +73,7 @@ class HistoryFailureTest {
     @EmbeddedCluster(topics = @Topic(name = "orders"))
     static class ChaosTestCase {
 
-        @ChaosTest(runs = 1, faults = FaultKind.SLOW_DISK)
+        @ChaosTest(runs = 1, faults = FaultKind.WRONG_CLOCK)
         void fails(Cluster cluster) throws Exception {
             orderTwice(cluster);
             throw new IllegalStateException("the test's own words");
@@ -93,7 +93,7 @@ class HistoryFailureTest {
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
             Effects<String> shipped = cluster.effects("shipped");
             shipped.add("a coat");
-            cluster.check(shipped).happenedOnceFor("orders");
+            shipped.check().happenedOnceFor("orders");
         }
     }
 

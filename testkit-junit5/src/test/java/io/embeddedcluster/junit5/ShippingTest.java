@@ -24,7 +24,7 @@ class ShippingTest {
             warehouse.poll(Duration.ofMillis(100)).forEach(order -> shipped.add(order.value()));
         }
 
-        cluster.check(shipped).happenedOnceFor("orders");
+        shipped.check().happenedOnceFor("orders");
     }
 }
 // end::readme[]
