@@ -1,13 +1,11 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.history.History;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.history.PushedMetrics;
-import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;

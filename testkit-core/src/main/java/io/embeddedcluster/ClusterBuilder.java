@@ -297,7 +297,8 @@ public final class ClusterBuilder {
                 quorumPortBase);
         boolean isRecorded = Engines.asksForHistory(defaultSettings) || hasHistory;
         if (isRecorded && !supports(EngineCapability.HISTORY)) {
-            throw new IllegalArgumentException("history: true (expected: false, because only the engine " + Engines.EMBEDDED + " records a history)");
+            throw new IllegalArgumentException("history: true (expected: false, because only the engine "
+                    + Engines.EMBEDDED + " records a history)");
         }
         try {
             Cluster cluster = new Cluster(Engines.start(engineName(), plan, defaultSettings));

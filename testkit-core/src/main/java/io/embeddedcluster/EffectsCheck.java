@@ -48,8 +48,12 @@ public final class EffectsCheck<T> {
      * @param effectOf returns the effect; empty for a record that the application should ignore
      */
     public EffectsCheck<T> namedBy(Function<CommittedRecord, Optional<T>> effectOf) {
-        return new EffectsCheck<>(cluster, history, list, Optional.of(
-                (topic, partition, record) -> effectOf.apply(TopicViews.committed(topic, partition, record)).map(Object::toString)));
+        return new EffectsCheck<>(
+                cluster,
+                history,
+                list,
+                Optional.of((topic, partition, record) -> effectOf.apply(TopicViews.committed(topic, partition, record))
+                        .map(Object::toString)));
     }
 
     /** Checks that each record of these topics has had its effect exactly once. */
@@ -71,9 +75,11 @@ public final class EffectsCheck<T> {
     }
 
     private CheckResult check(EffectQuestion.Guarantee guarantee, String topic, String[] moreTopics) {
-        List<String> topics = Stream.concat(Stream.of(topic), Stream.of(moreTopics)).toList();
+        List<String> topics =
+                Stream.concat(Stream.of(topic), Stream.of(moreTopics)).toList();
         topics.forEach(cluster::topic);
-        CheckResult nothing = new CheckResult(List.of(), history.effectCount(list) + " effects " + list + " for " + String.join(", ", topics));
+        CheckResult nothing = new CheckResult(
+                List.of(), history.effectCount(list) + " effects " + list + " for " + String.join(", ", topics));
         CheckResult result;
         try {
             result = FindingsResult.add(nothing, history.check(new EffectQuestion(list, topics, guarantee, naming)));
@@ -88,7 +94,9 @@ public final class EffectsCheck<T> {
 
     private static String message(CheckResult result) {
         StringBuilder message = new StringBuilder();
-        result.anomalies().stream().limit(SHOWN_ANOMALIES).forEach(anomaly -> message.append(anomaly).append('\n'));
+        result.anomalies().stream()
+                .limit(SHOWN_ANOMALIES)
+                .forEach(anomaly -> message.append(anomaly).append('\n'));
         if (result.anomalies().size() > SHOWN_ANOMALIES) {
             message.append("… and more\n");
         }

@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
@@ -48,14 +49,17 @@ class HistoryTest {
         Properties properties = properties(cluster, configs);
         properties.putIfAbsent("auto.offset.reset", "earliest");
         properties.putAll(Map.of("group.id", "shipping", "enable.auto.commit", "false"));
-        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+        KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of("orders"));
         return consumer;
     }
 
     private static Properties properties(Cluster cluster, String... configs) {
         Properties properties = cluster.clientProperties();
-        Stream.of(configs).map(config -> config.split("=", 2)).forEach(config -> properties.setProperty(config[0], config[1]));
+        Stream.of(configs)
+                .map(config -> config.split("=", 2))
+                .forEach(config -> properties.setProperty(config[0], config[1]));
         return properties;
     }
 
@@ -75,7 +79,13 @@ class HistoryTest {
 
     private static List<String> lines(Cluster cluster) {
         return cluster.history().operations().stream()
-                .map(each -> String.join(" ", each.client(), each.function(), each.subject(), each.outcome().name(), each.detail().replaceAll("member=\\S*", "member")))
+                .map(each -> String.join(
+                        " ",
+                        each.client(),
+                        each.function(),
+                        each.subject(),
+                        each.outcome().name(),
+                        each.detail().replaceAll("member=\\S*", "member")))
                 .toList();
     }
 
@@ -100,15 +110,21 @@ class HistoryTest {
     void theHistoryShowsTheLifeOfAConsumer(String protocol) {
         try (Cluster cluster = recorded().start()) {
             send(cluster, "1", "2");
-            try (KafkaConsumer<String, String> consumer = consumer(cluster, "client.id=a", "group.protocol=" + protocol)) {
+            try (KafkaConsumer<String, String> consumer =
+                    consumer(cluster, "client.id=a", "group.protocol=" + protocol)) {
                 take(consumer, 2);
                 consumer.commitSync();
             }
 
             assertThat(String.join("\n", lines(cluster)))
                     .containsSubsequence(
-                            "a join shipping OK", "a assign shipping OK", "partitions=orders-0", "a read-offset orders-0 OK group=shipping offset=-1",
-                            "a fetch orders-0 OK offset=0 end=2 isolation=read_uncommitted", "a commit orders-0 OK group=shipping offset=2", "a leave shipping OK");
+                            "a join shipping OK",
+                            "a assign shipping OK",
+                            "partitions=orders-0",
+                            "a read-offset orders-0 OK group=shipping offset=-1",
+                            "a fetch orders-0 OK offset=0 end=2 isolation=read_uncommitted",
+                            "a commit orders-0 OK group=shipping offset=2",
+                            "a leave shipping OK");
             assertThat(cluster.history().findings()).isEmpty();
         }
     }
@@ -117,14 +133,19 @@ class HistoryTest {
     void aBatchWithoutAnAnswerHasAnUnknownOutcome() throws Exception {
         try (Cluster cluster = recorded().start();
                 KafkaProducer<String, String> shop = producer(cluster, "client.id=shop", "enable.idempotence=false")) {
-            Fault lostAnswer = cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset();
+            Fault lostAnswer =
+                    cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset();
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
 
             assertThat(lostAnswer.timesFired()).isOne();
             assertThat(lines(cluster))
-                    .containsExactly("shop produce orders-0 INFO records=1 offset=0 acks=all", "shop produce orders-0 OK records=1 offset=1 acks=all");
+                    .containsExactly(
+                            "shop produce orders-0 INFO records=1 offset=0 acks=all",
+                            "shop produce orders-0 OK records=1 offset=1 acks=all");
             assertThat(cluster.check().summary()).endsWith("the history shows what Kafka allows: duplicate-batch");
-            assertThat(cluster.history().findings().get(0).causes()).extracting(JournalEntry::kind).contains("fault", "fault-fired");
+            assertThat(cluster.history().findings().get(0).causes())
+                    .extracting(JournalEntry::kind)
+                    .contains("fault", "fault-fired");
         }
     }
 
@@ -160,8 +181,11 @@ class HistoryTest {
                     .isInstanceOf(CheckFailedError.class)
                     .message()
                     .startsWith("doubled-effect: \"order-7\" was shipped twice")
-                    .containsSubsequence("a fetched", "before it had committed", "so b", "member-left", "group-rebalanced");
-            assertThat(cluster.history().findings()).extracting(Finding::name).containsExactly("doubled-effect", "redelivered-records");
+                    .containsSubsequence(
+                            "a fetched", "before it had committed", "so b", "member-left", "group-rebalanced");
+            assertThat(cluster.history().findings())
+                    .extracting(Finding::name)
+                    .containsExactly("doubled-effect", "redelivered-records");
             cluster.check();
         }
     }
@@ -175,9 +199,11 @@ class HistoryTest {
             for (String order : List.of("aborted", "committed")) {
                 shop.beginTransaction();
                 shop.send(new ProducerRecord<>("orders", order));
-                shop.sendOffsetsToTransaction(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)), careful.groupMetadata());
+                shop.sendOffsetsToTransaction(
+                        Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)), careful.groupMetadata());
                 shop.flush();
-                (order.equals("aborted") ? (Runnable) shop::abortTransaction : (Runnable) shop::commitTransaction).run();
+                (order.equals("aborted") ? (Runnable) shop::abortTransaction : (Runnable) shop::commitTransaction)
+                        .run();
             }
             Effects<String> billed = cluster.effects("billed");
             take(careful, 1).forEach(billed::add);
@@ -185,7 +211,10 @@ class HistoryTest {
 
             billed.check().happenedOnceFor("orders");
             assertThat(cluster.history().findings()).isEmpty();
-            assertThat(lines(cluster)).contains("shop end-transaction shop OK result=abort", "shop commit orders-0 OK group=shipping offset=0");
+            assertThat(lines(cluster))
+                    .contains(
+                            "shop end-transaction shop OK result=abort",
+                            "shop commit orders-0 OK group=shipping offset=0");
 
             Effects<String> shipped = cluster.effects("shipped");
             try (KafkaConsumer<String, String> careless = consumer(cluster, "client.id=careless")) {
@@ -193,7 +222,8 @@ class HistoryTest {
             }
             assertThatThrownBy(() -> shipped.check().atLeastOnce("orders"))
                     .hasMessageStartingWith("aborted-effect: \"aborted\" was shipped")
-                    .hasMessageContaining("consumer careless fetched offset 0 of orders-0 with isolation.level=read_uncommitted");
+                    .hasMessageContaining(
+                            "consumer careless fetched offset 0 of orders-0 with isolation.level=read_uncommitted");
         }
     }
 
@@ -204,12 +234,16 @@ class HistoryTest {
             Effects<Long> shipped = cluster.effects("shipped");
             shipped.add(1L);
             EffectsCheck<Long> byNumber = shipped.check()
-                    .namedBy(record -> record.valueText().filter(text -> text.startsWith("order")).map(text -> Long.valueOf(text.substring(6))));
+                    .namedBy(record -> record.valueText()
+                            .filter(text -> text.startsWith("order"))
+                            .map(text -> Long.valueOf(text.substring(6))));
 
             assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders"))
                     .isInstanceOf(TestkitException.class)
-                    .hasMessageContainingAll("the result of the check is unknown", "no record of orders has this name", "namedBy");
-            assertThatThrownBy(() -> byNumber.happenedOnceFor("orders")).hasMessageStartingWith("missing-effect: \"2\" was never shipped");
+                    .hasMessageContainingAll(
+                            "the result of the check is unknown", "no record of orders has this name", "namedBy");
+            assertThatThrownBy(() -> byNumber.happenedOnceFor("orders"))
+                    .hasMessageStartingWith("missing-effect: \"2\" was never shipped");
             shipped.add(2L);
             byNumber.happenedOnceFor("orders");
         }
@@ -217,29 +251,41 @@ class HistoryTest {
 
     @Test
     void wrongUseGetsAClearError() {
-        try (Cluster cluster = recorded().brokers(2).topic(TopicSpec.of("alone", 1, 1)).start()) {
+        try (Cluster cluster =
+                recorded().brokers(2).topic(TopicSpec.of("alone", 1, 1)).start()) {
             Effects<String> shipped = cluster.effects("shipped");
 
             assertThatThrownBy(() -> cluster.effects(" ")).hasMessageContaining("expected: a word such as shipped");
-            assertThatThrownBy(() -> shipped.check().atLeastOnce("order")).hasMessageStartingWith("there is no topic order");
-            assertThatThrownBy(() -> recorded().defaultSettings(Map.of("embeddedcluster.history", "yes")).start())
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("order"))
+                    .hasMessageStartingWith("there is no topic order");
+            assertThatThrownBy(() -> recorded()
+                            .defaultSettings(Map.of("embeddedcluster.history", "yes"))
+                            .start())
                     .hasMessage("embeddedcluster.history: \"yes\" (expected: true or false)");
-            assertThatThrownBy(() -> recorded().engine("existing").start()).hasMessageContaining("only the engine embedded records a history");
+            assertThatThrownBy(() -> recorded().engine("existing").start())
+                    .hasMessageContaining("only the engine embedded records a history");
 
             cluster.leaderOf("alone", 0).kill();
-            assertThatThrownBy(() -> shipped.check().atLeastOnce("alone")).hasMessageContaining("unknown: alone-0 has no running leader");
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("alone"))
+                    .hasMessageContaining("unknown: alone-0 has no running leader");
         }
     }
 
     static Stream<String> protocols() {
-        return IntStream.range(0, Integer.getInteger("history.runs", 2)).mapToObj(run -> run % 2 == 0 ? "classic" : "consumer");
+        return IntStream.range(0, Integer.getInteger("history.runs", 2))
+                .mapToObj(run -> run % 2 == 0 ? "classic" : "consumer");
     }
 
     /** {@code -Dhistory.runs=200} runs this test with more random seeds. */
     @ParameterizedTest
     @MethodSource("protocols")
     void aCorrectApplicationShowsNoBrokenPromiseUnderFaults(String protocol) {
-        try (Cluster cluster = Cluster.builder().brokers(3).quorum(3).topic("orders", 3).history(true).start()) {
+        try (Cluster cluster = Cluster.builder()
+                .brokers(3)
+                .quorum(3)
+                .topic("orders", 3)
+                .history(true)
+                .start()) {
             shipUnderFaults(cluster, protocol);
         }
     }
@@ -248,8 +294,10 @@ class HistoryTest {
         Effects<String> shipped = cluster.effects("shipped");
         Set<String> waiting = new HashSet<>();
         try (KafkaProducer<String, String> shop = producer(cluster, "linger.ms=0", "request.timeout.ms=1000");
-                KafkaConsumer<String, String> a = consumer(cluster, "group.protocol=" + protocol, "request.timeout.ms=1000");
-                KafkaConsumer<String, String> b = consumer(cluster, "group.protocol=" + protocol, "request.timeout.ms=1000")) {
+                KafkaConsumer<String, String> a =
+                        consumer(cluster, "group.protocol=" + protocol, "request.timeout.ms=1000");
+                KafkaConsumer<String, String> b =
+                        consumer(cluster, "group.protocol=" + protocol, "request.timeout.ms=1000")) {
             Runnable work = () -> Stream.of(a, b).forEach(consumer -> {
                 consumer.poll(Duration.ofMillis(5)).forEach(order -> {
                     shipped.add(order.value());
@@ -257,7 +305,10 @@ class HistoryTest {
                 });
                 consumer.commitAsync();
             });
-            try (Fault faults = cluster.faults().schedule(cluster.seed()).every(Duration.ofMillis(100)).start()) {
+            try (Fault faults = cluster.faults()
+                    .schedule(cluster.seed())
+                    .every(Duration.ofMillis(100))
+                    .start()) {
                 for (int i = 0; faults.timesFired() < 3; i++) {
                     waiting.add("order " + i);
                     shop.send(new ProducerRecord<>("orders", "customer " + i % 7, "order " + i));
@@ -269,7 +320,10 @@ class HistoryTest {
                 work.run();
             }
         }
-        assertThat(cluster.history().operations()).as(cluster.toString()).extracting(Operation::function).contains("produce", "fetch", "assign", "effect");
+        assertThat(cluster.history().operations())
+                .as(cluster.toString())
+                .extracting(Operation::function)
+                .contains("produce", "fetch", "assign", "effect");
         cluster.check();
         shipped.check().atLeastOnce("orders");
         shipped.check().inOrderPerKey("orders");

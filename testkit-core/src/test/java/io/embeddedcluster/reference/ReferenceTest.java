@@ -1,7 +1,5 @@
 package io.embeddedcluster.reference;
 
-import java.util.Objects;
-import io.embeddedcluster.internal.delivery.FindingKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
@@ -23,6 +21,7 @@ import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.fault.Triggered;
 import io.embeddedcluster.fault.ZooKeeperRequestFaults;
+import io.embeddedcluster.internal.delivery.FindingKind;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.ConfigDocumentation;
 import io.embeddedcluster.internal.kafka.config.ConfigEntry;
@@ -45,6 +44,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -260,7 +260,8 @@ class ReferenceTest {
     private static Table findings() throws IOException {
         Table table = new Table("Finding", "Meaning");
         Map<String, String> meanings = SourceDocumentation.of(FindingKind.class).members();
-        Stream.of(FindingKind.values()).forEach(kind -> table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name()))));
+        Stream.of(FindingKind.values())
+                .forEach(kind -> table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name()))));
         return table;
     }
 

@@ -1,7 +1,7 @@
 package io.embeddedcluster.junit5;
 
-import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;

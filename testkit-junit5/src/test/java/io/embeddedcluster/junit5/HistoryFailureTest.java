@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Effects;
 import io.embeddedcluster.fault.Fault;
@@ -26,8 +27,10 @@ class HistoryFailureTest {
     private static void orderTwice(Cluster cluster) throws Exception {
         Properties properties = cluster.clientProperties();
         properties.putAll(Map.of("client.id", "shop", "enable.idempotence", "false"));
-        try (KafkaProducer<String, String> shop = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
-                Fault lostAnswer = cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset()) {
+        try (KafkaProducer<String, String> shop =
+                        new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
+                Fault lostAnswer =
+                        cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset()) {
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
             assertThat(lostAnswer.timesFired()).isOne();
         }
@@ -41,8 +44,13 @@ class HistoryFailureTest {
                 .hasMessageStartingWith("The history shows: " + FINDING)
                 .hasMessageEndingWith("expected: <1> but was: <2>")
                 .hasCauseInstanceOf(AssertionFailedError.class)
-                .isInstanceOfSatisfying(AssertionFailedError.class, failure -> assertThat(failure.getActual().getValue()).isEqualTo(2));
-        assertThat(failures.get(0).getSuppressed()).singleElement().asString().containsSubsequence("duplicate-batch: " + FINDING, "fault-fired");
+                .isInstanceOfSatisfying(
+                        AssertionFailedError.class,
+                        failure -> assertThat(failure.getActual().getValue()).isEqualTo(2));
+        assertThat(failures.get(0).getSuppressed())
+                .singleElement()
+                .asString()
+                .containsSubsequence("duplicate-batch: " + FINDING, "fault-fired");
         assertThat(failures.get(1)).isInstanceOf(IllegalStateException.class).hasMessage("another reason");
     }
 
@@ -67,7 +75,8 @@ class HistoryFailureTest {
         Throwable failure = Runs.failures(Runs.of(ChaosTestCase.class)).get(0);
 
         assertThat(failure).isInstanceOf(IllegalStateException.class).hasMessage("the test's own words");
-        assertThat(failure.getSuppressed()).anyMatch(report -> report.toString().contains("duplicate-batch: " + FINDING));
+        assertThat(failure.getSuppressed())
+                .anyMatch(report -> report.toString().contains("duplicate-batch: " + FINDING));
     }
 
     @EmbeddedCluster(topics = @Topic(name = "orders"))

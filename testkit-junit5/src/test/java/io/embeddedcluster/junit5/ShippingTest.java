@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class ShippingTest {
 
     @Test
-    void eachOrderIsShippedOnce(Cluster cluster, KafkaProducer<String, String> shop, KafkaConsumer<String, String> warehouse) {
+    void eachOrderIsShippedOnce(
+            Cluster cluster, KafkaProducer<String, String> shop, KafkaConsumer<String, String> warehouse) {
         Effects<String> shipped = cluster.effects("shipped");
         shop.send(new ProducerRecord<>("orders", "order-1"));
         shop.send(new ProducerRecord<>("orders", "order-2"));

@@ -17,13 +17,22 @@ final class Causes {
     private static final long MICROS_PER_MILLI = 1_000;
 
     private static final Set<String> KINDS = Set.of(
-            "fault-fired", "leader-elected", "leader-lost", "log-truncated", "isr-changed", "group-rebalanced", "member-left", "member-expelled");
+            "fault-fired",
+            "leader-elected",
+            "leader-lost",
+            "log-truncated",
+            "isr-changed",
+            "group-rebalanced",
+            "member-left",
+            "member-expelled");
 
     private final List<JournalEntry> candidates;
     private final Map<List<String>, List<JournalEntry>> bySubject = new HashMap<>();
 
     Causes(List<JournalEntry> journal) {
-        candidates = journal.stream().filter(entry -> entry.isByTest() || KINDS.contains(entry.kind())).toList();
+        candidates = journal.stream()
+                .filter(entry -> entry.isByTest() || KINDS.contains(entry.kind()))
+                .toList();
     }
 
     List<JournalEntry> of(Story story) {
@@ -38,7 +47,9 @@ final class Causes {
 
     private List<JournalEntry> related(List<String> prefixes) {
         return candidates.stream()
-                .filter(entry -> entry.isByTest() || entry.kind().equals("fault-fired") || prefixes.stream().anyMatch(entry.detail()::startsWith))
+                .filter(entry -> entry.isByTest()
+                        || entry.kind().equals("fault-fired")
+                        || prefixes.stream().anyMatch(entry.detail()::startsWith))
                 .toList();
     }
 }

@@ -25,10 +25,22 @@ final class ClassicGroupChecker {
         for (Assigned assigned : assignments) {
             for (PartitionId partition : assigned.partitions()) {
                 Assigned other = owners.put(partition, assigned);
-                if (other != null && other.generation() == assigned.generation() && !other.member().equals(assigned.member()) && !assigned.member().isStatic()) {
-                    findings.allowed(FindingKind.TWO_OWNERS, () -> Story.of(partition, other.call(), assigned.call(),
-                            "the assignor of group " + assigned.member().group() + " gave " + partition + " to " + other.call().client() + " and to "
-                                    + assigned.call().client() + " in generation " + assigned.generation()).inGroup(assigned.member().group()));
+                if (other != null
+                        && other.generation() == assigned.generation()
+                        && !other.member().equals(assigned.member())
+                        && !assigned.member().isStatic()) {
+                    findings.allowed(
+                            FindingKind.TWO_OWNERS,
+                            () -> Story.of(
+                                            partition,
+                                            other.call(),
+                                            assigned.call(),
+                                            "the assignor of group "
+                                                    + assigned.member().group() + " gave " + partition + " to "
+                                                    + other.call().client() + " and to "
+                                                    + assigned.call().client() + " in generation "
+                                                    + assigned.generation())
+                                    .inGroup(assigned.member().group()));
                 }
             }
         }
@@ -36,37 +48,49 @@ final class ClassicGroupChecker {
 
     /** Finds a member that stays while one member leaves, and another member joins in the next rebalance. */
     void checkRestart(Left left, List<Assigned> assignments) {
-        int next = Search.firstIndex(assignments, each -> each.call().beginMicros() > left.call().beginMicros());
+        int next = Search.firstIndex(
+                assignments, each -> each.call().beginMicros() > left.call().beginMicros());
         if (left.member().isStatic() || next == 0 || next == assignments.size()) {
             return;
         }
         Assigned stayed = assignments.get(next);
         Set<Member> before = members(assignments, stayed.generation() - 1);
         Set<Member> between = members(assignments, stayed.generation());
-        if (!before.contains(stayed.member()) || !members(assignments, stayed.generation() + 1).contains(stayed.member())) {
+        if (!before.contains(stayed.member())
+                || !members(assignments, stayed.generation() + 1).contains(stayed.member())) {
             return;
         }
         ofGeneration(assignments, stayed.generation() + 1).stream()
                 .filter(each -> !between.contains(each.member()))
                 .findFirst()
-                .ifPresent(joined -> findings.allowed(FindingKind.REPEATED_REBALANCE, () -> story(left, stayed, joined)));
+                .ifPresent(
+                        joined -> findings.allowed(FindingKind.REPEATED_REBALANCE, () -> story(left, stayed, joined)));
     }
 
     private static Set<Member> members(List<Assigned> assignments, int generation) {
-        return ofGeneration(assignments, generation).stream().map(Assigned::member).collect(Collectors.toSet());
+        return ofGeneration(assignments, generation).stream()
+                .map(Assigned::member)
+                .collect(Collectors.toSet());
     }
 
     private static List<Assigned> ofGeneration(List<Assigned> assignments, int generation) {
         int from = Search.firstIndex(assignments, each -> each.generation() >= generation);
-        return assignments.subList(from, Math.max(from, Search.firstIndex(assignments, each -> each.generation() > generation)));
+        return assignments.subList(
+                from, Math.max(from, Search.firstIndex(assignments, each -> each.generation() > generation)));
     }
 
     private static Story story(Left left, Assigned stayed, Assigned joined) {
         String group = left.member().group();
         return new Story(
-                "group " + group + " rebalanced twice, and " + stayed.call().client() + " had to join again each time: " + left.call().client() + " left "
-                        + Story.at(left.call()) + ", and " + joined.call().client() + " joined " + Story.at(joined.call())
+                "group " + group + " rebalanced twice, and " + stayed.call().client() + " had to join again each time: "
+                        + left.call().client() + " left "
+                        + Story.at(left.call()) + ", and " + joined.call().client() + " joined "
+                        + Story.at(joined.call())
                         + "; without a group.instance.id, an instance that restarts is a new member",
-                group, group, stayed.call().client(), left.call().beginMicros(), joined.call().lastMicros());
+                group,
+                group,
+                stayed.call().client(),
+                left.call().beginMicros(),
+                joined.call().lastMicros());
     }
 }

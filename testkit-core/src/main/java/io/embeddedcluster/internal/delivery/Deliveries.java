@@ -38,30 +38,39 @@ final class Deliveries {
     Reason whyTwice(List<InputRecord> records) {
         InputRecord record = records.get(0);
         if (records.size() > 1) {
-            return new Reason("the log has it at " + record + " and at " + records.get(1) + ": " + whyWrittenTwice(record, records.get(1)), "");
+            return new Reason(
+                    "the log has it at " + record + " and at " + records.get(1) + ": "
+                            + whyWrittenTwice(record, records.get(1)),
+                    "");
         }
         for (Tenure tenure : tenures(record)) {
             Optional<Fetched> again = tenure.deliveryOf(record.offset());
             Optional<Tenure> before = again.flatMap(delivered -> tenure.previousReader());
             Optional<Fetched> first = before.flatMap(earlier -> earlier.deliveryOf(record.offset()));
             if (first.isPresent()) {
-                return new Reason(HandoverChecker.whyTwice(before.get(), first.get(), tenure, again.get()), tenure.group());
+                return new Reason(
+                        HandoverChecker.whyTwice(before.get(), first.get(), tenure, again.get()), tenure.group());
             }
         }
         List<Fetched> fetches = fetches(record);
         if (fetches.size() < 2) {
-            return new Reason(fetches.isEmpty()
-                    ? "no consumer has fetched " + record + " since the history began"
-                    : fetched(fetches.get(0)) + " " + record + ", and no consumer got it again; so the application itself has repeated its work", "");
+            return new Reason(
+                    fetches.isEmpty()
+                            ? "no consumer has fetched " + record + " since the history began"
+                            : fetched(fetches.get(0)) + " " + record
+                                    + ", and no consumer got it again; so the application itself has repeated its work",
+                    "");
         }
-        return new Reason(fetched(fetches.get(0)) + " " + record + ", and " + fetched(fetches.get(1)) + " it again", "");
+        return new Reason(
+                fetched(fetches.get(0)) + " " + record + ", and " + fetched(fetches.get(1)) + " it again", "");
     }
 
     private String whyWrittenTwice(InputRecord first, InputRecord second) {
         long baseOffset = first.log().batch(first.batchIndex()).baseOffset();
         return sends(first.log()).stream()
                 .map(Send::stored)
-                .filter(copies -> copies.size() > 1 && copies.get(0).offset() == baseOffset && first.log() == second.log())
+                .filter(copies ->
+                        copies.size() > 1 && copies.get(0).offset() == baseOffset && first.log() == second.log())
                 .findFirst()
                 .map(copies -> WriteChecker.whyTwice(copies.get(0), copies.get(1)))
                 .orElse("applications have sent it twice");
@@ -74,21 +83,33 @@ final class Deliveries {
             Optional<Fetched> fetch = tenure.deliveryOf(record.offset());
             Committed commit = tenure.lastCommit;
             if (fetch.isPresent() && commit != null && commit.offset() > record.offset()) {
-                return new Reason(fetched(fetch.get()) + " " + record + ", and committed offset " + commit.offset() + " " + Story.at(commit.call())
-                        + " although the work was not done; so group " + tenure.group() + " never gets it again", tenure.group());
+                return new Reason(
+                        fetched(fetch.get()) + " " + record + ", and committed offset " + commit.offset() + " "
+                                + Story.at(commit.call()) + " although the work was not done; so group "
+                                + tenure.group() + " never gets it again",
+                        tenure.group());
             }
         }
         for (Tenure tenure : owners) {
-            if (!tenure.fetches.isEmpty() && tenure.fetches.get(0).offset() > record.offset() && tenure.previousReader().isEmpty()) {
+            if (!tenure.fetches.isEmpty()
+                    && tenure.fetches.get(0).offset() > record.offset()
+                    && tenure.previousReader().isEmpty()) {
                 OffsetRead start = tenure.start;
-                return new Reason("group " + tenure.group() + " never got " + record + ": "
-                        + (start != null && start.offset() > record.offset() ? "its committed offset was " + start.offset() + " already" : tenure.reasonOfStart()), tenure.group());
+                return new Reason(
+                        "group " + tenure.group() + " never got " + record + ": "
+                                + (start != null && start.offset() > record.offset()
+                                        ? "its committed offset was " + start.offset() + " already"
+                                        : tenure.reasonOfStart()),
+                        tenure.group());
             }
         }
         List<Fetched> fetches = fetches(record);
-        return new Reason(fetches.isEmpty()
-                ? "no consumer has fetched " + record + " so far"
-                : fetched(fetches.get(fetches.size() - 1)) + " " + record + ", and has not committed it; the consumer may be stuck, or still at work", "");
+        return new Reason(
+                fetches.isEmpty()
+                        ? "no consumer has fetched " + record + " so far"
+                        : fetched(fetches.get(fetches.size() - 1)) + " " + record
+                                + ", and has not committed it; the consumer may be stuck, or still at work",
+                "");
     }
 
     /** {@return how a record of an aborted transaction has reached the application} */
@@ -108,7 +129,8 @@ final class Deliveries {
             return "the history does not show who has fetched them";
         }
         Call one = first.get(0).call();
-        return one.client().equals(second.get(0).call().client()) && one.beginMicros() <= second.get(0).call().beginMicros()
+        return one.client().equals(second.get(0).call().client())
+                        && one.beginMicros() <= second.get(0).call().beginMicros()
                 ? "consumer " + one.client() + " got them in the right order, so the application has changed it"
                 : fetched(first.get(0)) + " " + earlier + ", and " + fetched(second.get(0)) + " " + later;
     }
@@ -118,7 +140,9 @@ final class Deliveries {
     }
 
     private List<Fetched> fetches(InputRecord record) {
-        return evidence.reads(record.log().partition()).stream().filter(fetch -> fetch.delivers(record.offset())).toList();
+        return evidence.reads(record.log().partition()).stream()
+                .filter(fetch -> fetch.delivers(record.offset()))
+                .toList();
     }
 
     private static String fetched(Fetched fetch) {

@@ -35,7 +35,15 @@ public final class DeliveryCheck {
 
     /** {@return the finding that says why there is no result} */
     public static Finding incomplete(String reason, long nowMicros) {
-        return new Finding(FindingKind.INCOMPLETE_HISTORY.toString(), Finding.Status.UNKNOWN, reason, "", "", nowMicros, nowMicros, List.of());
+        return new Finding(
+                FindingKind.INCOMPLETE_HISTORY.toString(),
+                Finding.Status.UNKNOWN,
+                reason,
+                "",
+                "",
+                nowMicros,
+                nowMicros,
+                List.of());
     }
 
     private void partition(LeaderLog log) {
@@ -44,25 +52,39 @@ public final class DeliveryCheck {
     }
 
     private void offsets() {
-        Map<GroupPartition, List<OffsetRead>> reads = evidence.grouped(OffsetRead.class, read -> new GroupPartition(read.group(), read.partition()));
+        Map<GroupPartition, List<OffsetRead>> reads =
+                evidence.grouped(OffsetRead.class, read -> new GroupPartition(read.group(), read.partition()));
         evidence.grouped(Committed.class, commit -> new GroupPartition(commit.group(), commit.partition()))
-                .forEach((key, commits) -> new OffsetChecker(evidence, commits, findings).check(reads.getOrDefault(key, List.of())));
+                .forEach((key, commits) ->
+                        new OffsetChecker(evidence, commits, findings).check(reads.getOrDefault(key, List.of())));
     }
 
     private void owners() {
-        Tenures.of(evidence).forEach(tenure -> evidence.log(tenure.partition).ifPresent(log -> new HandoverChecker(tenure, log, findings).check()));
-        Map<String, List<Left>> leaves = evidence.grouped(Left.class, left -> left.member().group());
-        Map<String, List<Joined>> joins = evidence.grouped(Joined.class, joined -> joined.member().group());
-        Map<String, List<Heartbeat>> heartbeats = evidence.grouped(Heartbeat.class, heartbeat -> heartbeat.member().group());
+        Tenures.of(evidence)
+                .forEach(tenure -> evidence.log(tenure.partition)
+                        .ifPresent(log -> new HandoverChecker(tenure, log, findings).check()));
+        Map<String, List<Left>> leaves =
+                evidence.grouped(Left.class, left -> left.member().group());
+        Map<String, List<Joined>> joins =
+                evidence.grouped(Joined.class, joined -> joined.member().group());
+        Map<String, List<Heartbeat>> heartbeats = evidence.grouped(
+                Heartbeat.class, heartbeat -> heartbeat.member().group());
         evidence.grouped(Assigned.class, assigned -> assigned.member().group()).forEach((group, assignments) -> {
             List<Left> left = leaves.getOrDefault(group, List.of());
-            List<Assigned> classic = assignments.stream().filter(Assigned::isClassic).toList();
+            List<Assigned> classic =
+                    assignments.stream().filter(Assigned::isClassic).toList();
             ClassicGroupChecker checker = new ClassicGroupChecker(findings);
             checker.checkOwners(classic);
             left.forEach(each -> checker.checkRestart(each, classic));
-            Stream.<List<? extends KafkaOperation>>of(assignments, left, joins.getOrDefault(group, List.of()), heartbeats.getOrDefault(group, List.of()))
+            Stream.<List<? extends KafkaOperation>>of(
+                            assignments,
+                            left,
+                            joins.getOrDefault(group, List.of()),
+                            heartbeats.getOrDefault(group, List.of()))
                     .<KafkaOperation>flatMap(List::stream)
-                    .sorted(Comparator.comparingLong(each -> each instanceof Assigned ? each.call().endMicros() : each.call().beginMicros()))
+                    .sorted(Comparator.comparingLong(each -> each instanceof Assigned
+                            ? each.call().endMicros()
+                            : each.call().beginMicros()))
                     .forEach(new OwnerChecker(findings)::add);
         });
     }

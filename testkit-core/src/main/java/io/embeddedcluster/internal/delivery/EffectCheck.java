@@ -32,7 +32,8 @@ public final class EffectCheck {
         this.nowMicros = nowMicros;
         evidence.all(Effect.class)
                 .filter(effect -> effect.list().equals(question.list()))
-                .forEach(effect -> effects.computeIfAbsent(effect.value(), first -> new ArrayList<>(1)).add(effect));
+                .forEach(effect -> effects.computeIfAbsent(effect.value(), first -> new ArrayList<>(1))
+                        .add(effect));
         names = EffectNames.of(question, logs, effects.keySet());
         records = names.records(logs);
         deliveries = new Deliveries(evidence);
@@ -43,7 +44,8 @@ public final class EffectCheck {
      *
      * @param evidence has the logs of the question's topics, and no others
      */
-    public static List<Finding> of(EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
+    public static List<Finding> of(
+            EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
         EffectCheck check = new EffectCheck(question, evidence, nowMicros);
         boolean areAllMatched = check.match();
         if (question.guarantee() == EffectQuestion.Guarantee.IN_ORDER_PER_KEY) {
@@ -65,12 +67,25 @@ public final class EffectCheck {
             List<InputRecord> known = recordsOf(effect.value());
             if (known.isEmpty()) {
                 areAllMatched = false;
-                findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> unmatched(effect, "no record of " + String.join(", ", question.topics()) + " has this name" + whyNoRecord()));
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(
+                                effect,
+                                "no record of " + String.join(", ", question.topics()) + " has this name"
+                                        + whyNoRecord()));
             } else if (known.stream().allMatch(record -> record.fate() == LeaderLog.Fate.ABORTED)) {
-                findings.broken(FindingKind.ABORTED_EFFECT, () -> story(known.get(0), effect, effect,
-                        had(effect) + " " + Story.at(effect.call()) + ", although its transaction was aborted: " + deliveries.whyAborted(known.get(0))));
+                findings.broken(
+                        FindingKind.ABORTED_EFFECT,
+                        () -> story(
+                                known.get(0),
+                                effect,
+                                effect,
+                                had(effect) + " " + Story.at(effect.call()) + ", although its transaction was aborted: "
+                                        + deliveries.whyAborted(known.get(0))));
             } else if (known.stream().noneMatch(record -> record.fate().isValid())) {
-                findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> unmatched(effect, "the transaction of its record is still open"));
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(effect, "the transaction of its record is still open"));
             }
         }
         return areAllMatched;
@@ -82,13 +97,16 @@ public final class EffectCheck {
         }
         return records.keySet().stream()
                 .findFirst()
-                .map(name -> " (expected: a name such as " + RecordText.quoted(name) + "; namedBy changes how records are named)")
+                .map(name -> " (expected: a name such as " + RecordText.quoted(name)
+                        + "; namedBy changes how records are named)")
                 .orElse("");
     }
 
     private void doubled() {
         effects.forEach((name, same) -> {
-            List<InputRecord> valid = recordsOf(name).stream().filter(record -> record.fate().isValid()).toList();
+            List<InputRecord> valid = recordsOf(name).stream()
+                    .filter(record -> record.fate().isValid())
+                    .toList();
             if (same.size() > 1 && !valid.isEmpty()) {
                 findings.broken(FindingKind.DOUBLED_EFFECT, () -> doubled(same, valid));
             }
@@ -100,37 +118,64 @@ public final class EffectCheck {
         Effect second = same.get(1);
         Deliveries.Reason reason = deliveries.whyTwice(valid);
         String times = same.size() == 2 ? " twice, " : " " + same.size() + " times, first ";
-        return story(valid.get(0), first, second, had(first) + times + Story.at(first.call()) + " and " + Story.at(second.call()) + ": " + reason.text()).inGroup(reason.group());
+        return story(
+                        valid.get(0),
+                        first,
+                        second,
+                        had(first) + times + Story.at(first.call()) + " and " + Story.at(second.call()) + ": "
+                                + reason.text())
+                .inGroup(reason.group());
     }
 
     private void missing() {
         records.forEach((name, same) -> {
             if (!effects.containsKey(name)) {
-                same.stream().filter(InputRecord::isDue).findFirst().ifPresent(record -> findings.broken(FindingKind.MISSING_EFFECT, () -> missing(name, record)));
+                same.stream()
+                        .filter(InputRecord::isDue)
+                        .findFirst()
+                        .ifPresent(record -> findings.broken(FindingKind.MISSING_EFFECT, () -> missing(name, record)));
             }
         });
         for (LeaderLog log : logs) {
-            deliveries.sends(log).stream().filter(Send::isMissing).forEach(send -> send.acknowledged().ifPresent(attempt -> lost(send, attempt)));
+            deliveries.sends(log).stream()
+                    .filter(Send::isMissing)
+                    .forEach(send -> send.acknowledged().ifPresent(attempt -> lost(send, attempt)));
         }
     }
 
     private Story missing(String name, InputRecord record) {
         Deliveries.Reason reason = deliveries.whyNever(record);
-        return new Story(never(name) + reason.text(), record.log().partition().toString(), reason.group(), "", nowMicros, nowMicros);
+        return new Story(
+                never(name) + reason.text(),
+                record.log().partition().toString(),
+                reason.group(),
+                "",
+                nowMicros,
+                nowMicros);
     }
 
     /** The producer takes these records for written, so they count although no consumer can get them. */
     private void lost(Send send, Produced attempt) {
-        String loss = "producer " + attempt.call().client() + " sent it to " + attempt.partition() + ", but it is lost: " + send.reasonOfLoss(attempt);
+        String loss = "producer " + attempt.call().client() + " sent it to " + attempt.partition()
+                + ", but it is lost: " + send.reasonOfLoss(attempt);
         List<LogRecord> sent = attempt.batch().records();
         if (sent.isEmpty()) {
-            findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> Story.of(attempt.partition(), attempt.call(), attempt.call(),
-                    "the history has not kept the contents of " + Story.of(attempt.batch()) + ", which may lack their effects: " + loss));
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> Story.of(
+                            attempt.partition(),
+                            attempt.call(),
+                            attempt.call(),
+                            "the history has not kept the contents of " + Story.of(attempt.batch())
+                                    + ", which may lack their effects: " + loss));
         }
         sent.stream()
-                .flatMap(record -> names.of(attempt.partition(), attempt.batch().producer().id(), record).stream())
+                .flatMap(record ->
+                        names.of(attempt.partition(), attempt.batch().producer().id(), record).stream())
                 .filter(name -> !effects.containsKey(name) && !records.containsKey(name))
-                .forEach(name -> findings.broken(FindingKind.MISSING_EFFECT, () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)));
+                .forEach(name -> findings.broken(
+                        FindingKind.MISSING_EFFECT,
+                        () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)));
     }
 
     /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
@@ -138,9 +183,13 @@ public final class EffectCheck {
         Map<List<Object>, Effect> furthest = new HashMap<>();
         effects.forEach((name, same) -> {
             Effect effect = same.get(0);
-            List<InputRecord> valid = recordsOf(name).stream().filter(record -> record.fate().isValid()).toList();
+            List<InputRecord> valid = recordsOf(name).stream()
+                    .filter(record -> record.fate().isValid())
+                    .toList();
             if (valid.stream().map(EffectCheck::lane).distinct().count() > 1) {
-                findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> unmatched(effect, "records of several keys or partitions have this name"));
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(effect, "records of several keys or partitions have this name"));
             } else if (!valid.isEmpty()) {
                 InputRecord record = valid.get(0);
                 Effect ahead = furthest.get(lane(record));
@@ -158,14 +207,21 @@ public final class EffectCheck {
     }
 
     private InputRecord firstValid(Effect effect) {
-        return recordsOf(effect.value()).stream().filter(record -> record.fate().isValid()).findFirst().orElseThrow();
+        return recordsOf(effect.value()).stream()
+                .filter(record -> record.fate().isValid())
+                .findFirst()
+                .orElseThrow();
     }
 
     private Story reordered(Effect late, InputRecord record, Effect ahead) {
         InputRecord later = firstValid(ahead);
-        return story(record, ahead, late,
-                had(late) + " " + Story.at(late.call()) + ", after " + RecordText.quoted(ahead.value()) + ", but its record comes first (" + record + ", before offset "
-                        + later.offset() + "): " + deliveries.whyReordered(record, later));
+        return story(
+                record,
+                ahead,
+                late,
+                had(late) + " " + Story.at(late.call()) + ", after " + RecordText.quoted(ahead.value())
+                        + ", but its record comes first (" + record + ", before offset " + later.offset() + "): "
+                        + deliveries.whyReordered(record, later));
     }
 
     private List<InputRecord> recordsOf(String name) {
@@ -182,7 +238,13 @@ public final class EffectCheck {
 
     private static Story unmatched(Effect effect, String reason) {
         long micros = effect.call().beginMicros();
-        return new Story(had(effect) + " " + Story.at(effect.call()) + ", but " + reason, "", "", effect.call().client(), micros, micros);
+        return new Story(
+                had(effect) + " " + Story.at(effect.call()) + ", but " + reason,
+                "",
+                "",
+                effect.call().client(),
+                micros,
+                micros);
     }
 
     private static Story story(InputRecord record, Effect one, Effect other, String text) {

@@ -31,7 +31,8 @@ final class EffectNames {
     /** Without a rule of the test, the name is the value of a record. It is the key if more effects match keys than values. */
     static EffectNames of(EffectQuestion question, Collection<LeaderLog> logs, Set<String> effects) {
         if (question.naming().isPresent()) {
-            return new EffectNames((topic, partition, record) -> question.naming().get().effectOf(topic, partition, record).map(RecordText::of));
+            return new EffectNames((topic, partition, record) ->
+                    question.naming().get().effectOf(topic, partition, record).map(RecordText::of));
         }
         EffectNames values = by(StoredRecord::value);
         int matches = values.matches(logs, effects);
@@ -40,7 +41,8 @@ final class EffectNames {
     }
 
     private static EffectNames by(Function<StoredRecord, @Nullable ByteBuffer> part) {
-        return new EffectNames((topic, partition, record) -> Optional.ofNullable(part.apply(record)).map(RecordText::of));
+        return new EffectNames((topic, partition, record) ->
+                Optional.ofNullable(part.apply(record)).map(RecordText::of));
     }
 
     private int matches(Collection<LeaderLog> logs, Set<String> effects) {
@@ -52,7 +54,10 @@ final class EffectNames {
     /** {@return the records with each name, in the order of their logs} */
     Map<String, List<InputRecord>> records(Collection<LeaderLog> logs) {
         Map<String, List<InputRecord>> records = new LinkedHashMap<>();
-        logs.forEach(log -> forEach(log, (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1)).add(record)));
+        logs.forEach(log -> forEach(
+                log,
+                (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1))
+                        .add(record)));
         return records;
     }
 
@@ -61,14 +66,24 @@ final class EffectNames {
             int index = i;
             if (log.fate(index) != LeaderLog.Fate.MARKER) {
                 RecordBatch batch = log.batch(index);
-                batch.records().forEach(record -> of(log.partition(), batch.producerId(), record)
-                        .ifPresent(name -> action.accept(name, new InputRecord(log, index, record.offset(), record.key() == null ? "" : RecordText.of(record.key())))));
+                batch.records()
+                        .forEach(record -> of(log.partition(), batch.producerId(), record)
+                                .ifPresent(name -> action.accept(
+                                        name,
+                                        new InputRecord(
+                                                log,
+                                                index,
+                                                record.offset(),
+                                                record.key() == null ? "" : RecordText.of(record.key())))));
             }
         }
     }
 
     /** {@return the name of a record's effect; empty if the record should have no effect} */
     Optional<String> of(PartitionId partition, long producerId, LogRecord record) {
-        return naming.effectOf(partition.topic(), partition.partition(), new StoredRecord(record.offset(), record.timestamp(), producerId, record.key(), record.value()));
+        return naming.effectOf(
+                partition.topic(),
+                partition.partition(),
+                new StoredRecord(record.offset(), record.timestamp(), producerId, record.key(), record.value()));
     }
 }

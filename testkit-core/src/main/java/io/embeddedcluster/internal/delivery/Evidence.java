@@ -70,7 +70,9 @@ public final class Evidence {
     Optional<TransactionEnded> endOfTransaction(ProducerEpoch producer, Call part) {
         List<TransactionEnded> ends = endings.getOrDefault(producer, List.of());
         int index = Search.firstIndex(ends, end -> end.call().beginMicros() > part.lastMicros());
-        return part.isOk() && index < ends.size() ? Optional.of(ends.get(index)).filter(end -> end.call().isOk()) : Optional.empty();
+        return part.isOk() && index < ends.size()
+                ? Optional.of(ends.get(index)).filter(end -> end.call().isOk())
+                : Optional.empty();
     }
 
     boolean mayCoordinatorsHaveLost() {

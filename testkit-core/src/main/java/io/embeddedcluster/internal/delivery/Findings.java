@@ -14,7 +14,8 @@ final class Findings {
 
     private static final int MAX_OF_A_KIND = 100;
 
-    private final SortedMap<Rank, List<Story>> stories = new TreeMap<>(Comparator.comparing(Rank::status).thenComparing(Rank::kind));
+    private final SortedMap<Rank, List<Story>> stories =
+            new TreeMap<>(Comparator.comparing(Rank::status).thenComparing(Rank::kind));
 
     void broken(FindingKind kind, Supplier<Story> story) {
         add(kind, Finding.Status.BROKEN, story);
@@ -44,7 +45,14 @@ final class Findings {
         Causes causes = new Causes(journal);
         List<Finding> findings = new ArrayList<>();
         stories.forEach((rank, known) -> known.forEach(story -> findings.add(new Finding(
-                rank.kind().toString(), rank.status(), story.text(), story.subject(), story.client(), story.beginMicros(), story.endMicros(), causes.of(story)))));
+                rank.kind().toString(),
+                rank.status(),
+                story.text(),
+                story.subject(),
+                story.client(),
+                story.beginMicros(),
+                story.endMicros(),
+                causes.of(story)))));
         return findings;
     }
 

@@ -39,33 +39,65 @@ final class HandoverChecker {
     }
 
     private void checkRedelivery(Tenure before) {
-        tenure.fetches.stream().filter(Fetched::hasRecords).findFirst().ifPresent(again -> before.deliveryOf(again.offset())
-                .ifPresent(first -> findings.allowed(FindingKind.REDELIVERED_RECORDS, () -> story(first.call(), again.call(),
-                        "group " + tenure.group() + " got " + Story.offsets(again.offset(), Math.min(before.fetchedEnd(), tenure.fetchedEnd())) + " of "
-                                + tenure.partition + " twice: " + whyTwice(before, first, tenure, again)))));
+        tenure.fetches.stream()
+                .filter(Fetched::hasRecords)
+                .findFirst()
+                .ifPresent(again -> before.deliveryOf(again.offset())
+                        .ifPresent(first -> findings.allowed(
+                                FindingKind.REDELIVERED_RECORDS,
+                                () -> story(
+                                        first.call(),
+                                        again.call(),
+                                        "group " + tenure.group() + " got "
+                                                + Story.offsets(
+                                                        again.offset(),
+                                                        Math.min(before.fetchedEnd(), tenure.fetchedEnd()))
+                                                + " of " + tenure.partition + " twice: "
+                                                + whyTwice(before, first, tenure, again)))));
     }
 
     /** {@return why two members have got the same record} */
     static String whyTwice(Tenure before, Fetched first, Tenure after, Fetched again) {
-        return before.client() + " fetched " + Story.at(first.call()) + ", but " + before.ending() + " before it had committed; so " + after.client()
-                + ", which got the partition " + Story.at(after.assignment.call()) + ", fetched again " + Story.at(again.call());
+        return before.client() + " fetched " + Story.at(first.call()) + ", but " + before.ending()
+                + " before it had committed; so " + after.client() + ", which got the partition "
+                + Story.at(after.assignment.call()) + ", fetched again " + Story.at(again.call());
     }
 
     private void checkCommitBeforeLeaving(Tenure before) {
         Committed commit = before.lastCommit;
         OffsetRead start = tenure.start;
-        if (commit != null && start != null && before.leave != null && commit.offset() == before.fetchedEnd() && start.offset() == commit.offset()) {
-            findings.allowed(FindingKind.LEFT_AFTER_COMMIT, () -> story(commit.call(), start.call(),
-                    before.client() + " committed offset " + commit.offset() + " of " + tenure.partition + ", the end of all that it had fetched, and then "
-                            + before.ending() + "; its successor began there, so if it committed before its work was done, group " + tenure.group()
-                            + " never gets these records again"));
+        if (commit != null
+                && start != null
+                && before.leave != null
+                && commit.offset() == before.fetchedEnd()
+                && start.offset() == commit.offset()) {
+            findings.allowed(
+                    FindingKind.LEFT_AFTER_COMMIT,
+                    () -> story(
+                            commit.call(),
+                            start.call(),
+                            before.client() + " committed offset " + commit.offset() + " of " + tenure.partition
+                                    + ", the end of all that it had fetched, and then "
+                                    + before.ending()
+                                    + "; its successor began there, so if it committed before its work was done, group "
+                                    + tenure.group()
+                                    + " never gets these records again"));
         }
     }
 
     private void checkGap(long position, Fetched fetch, boolean isFirst) {
-        log.firstValid(position, fetch.offset()).ifPresent(skipped -> findings.allowed(FindingKind.SKIPPED_RECORDS, () -> story(tenure.assignment.call(), fetch.call(),
-                "group " + tenure.group() + " never got " + Story.offsets(skipped, fetch.offset()) + " of " + tenure.partition + ": "
-                        + (isFirst ? tenure.reasonOfStart() : tenure.client() + " asked for a later offset " + Story.at(fetch.call())))));
+        log.firstValid(position, fetch.offset())
+                .ifPresent(skipped -> findings.allowed(
+                        FindingKind.SKIPPED_RECORDS,
+                        () -> story(
+                                tenure.assignment.call(),
+                                fetch.call(),
+                                "group " + tenure.group() + " never got " + Story.offsets(skipped, fetch.offset())
+                                        + " of " + tenure.partition + ": "
+                                        + (isFirst
+                                                ? tenure.reasonOfStart()
+                                                : tenure.client() + " asked for a later offset "
+                                                        + Story.at(fetch.call())))));
     }
 
     private Story story(Call one, Call other, String text) {

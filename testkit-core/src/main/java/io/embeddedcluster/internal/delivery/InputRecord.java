@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.delivery;
 
-
 /**
  * A record that should have an effect if it is valid.
  *

@@ -47,7 +47,12 @@ public final class LeaderLog {
      * @param releasedEnd the end of the records that retention or compaction may have deleted; exclusive
      * @param uncleanEpochs the leader epochs that began with an unclean election
      */
-    public LeaderLog(PartitionId partition, List<RecordBatch> batches, long committedEnd, long releasedEnd, SortedSet<Integer> uncleanEpochs) {
+    public LeaderLog(
+            PartitionId partition,
+            List<RecordBatch> batches,
+            long committedEnd,
+            long releasedEnd,
+            SortedSet<Integer> uncleanEpochs) {
         this.partition = partition;
         this.batches = batches;
         this.committedEnd = committedEnd;
@@ -58,10 +63,12 @@ public final class LeaderLog {
         for (int i = batches.size() - 1; i >= 0; i--) {
             RecordBatch batch = batches.get(i);
             if (batch.isControl()) {
-                nextMarkers.put(batch.producerId(), TransactionMarker.in(batch).isCommit() ? Fate.COMMITTED : Fate.ABORTED);
+                nextMarkers.put(
+                        batch.producerId(), TransactionMarker.in(batch).isCommit() ? Fate.COMMITTED : Fate.ABORTED);
                 fates[i] = Fate.MARKER;
             } else {
-                fates[i] = batch.isTransactional() ? nextMarkers.getOrDefault(batch.producerId(), Fate.OPEN) : Fate.PLAIN;
+                fates[i] =
+                        batch.isTransactional() ? nextMarkers.getOrDefault(batch.producerId(), Fate.OPEN) : Fate.PLAIN;
             }
         }
     }
@@ -90,7 +97,9 @@ public final class LeaderLog {
     /** {@return whether the batch that ends at this offset was written in this leader epoch; then all earlier batches are the same too} */
     boolean has(long lastOffset, int leaderEpoch) {
         int index = indexFrom(lastOffset);
-        return index < size() && batch(index).lastOffset() == lastOffset && batch(index).leaderEpoch() == leaderEpoch;
+        return index < size()
+                && batch(index).lastOffset() == lastOffset
+                && batch(index).leaderEpoch() == leaderEpoch;
     }
 
     /** A later leader acknowledges the batch of an idempotent producer again, so only the sequence identifies such a batch. */
@@ -102,7 +111,9 @@ public final class LeaderLog {
         RecordBatch batch = batch(index);
         SentBatch sent = produced.batch();
         return ProducerEpoch.of(batch).equals(sent.producer())
-                && (sent.producer().isIdempotent() ? batch.baseSequence() == sent.baseSequence() : batch.leaderEpoch() == produced.leaderEpoch());
+                && (sent.producer().isIdempotent()
+                        ? batch.baseSequence() == sent.baseSequence()
+                        : batch.leaderEpoch() == produced.leaderEpoch());
     }
 
     /** {@return the first offset in this range that has a valid record, and that no replica has deleted} */

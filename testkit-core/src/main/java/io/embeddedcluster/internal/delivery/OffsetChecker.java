@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.delivery;
 
-import java.util.ArrayList;
 import io.embeddedcluster.internal.operation.Call;
 import io.embeddedcluster.internal.operation.Committed;
 import io.embeddedcluster.internal.operation.OffsetRead;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,10 @@ final class OffsetChecker {
                 .toList();
         Committed latest = null;
         for (Committed commit : certain) {
-            latest = latest == null || latest.call().beginMicros() < commit.call().beginMicros() ? commit : latest;
+            latest = latest == null
+                            || latest.call().beginMicros() < commit.call().beginMicros()
+                    ? commit
+                    : latest;
             latestBegun.add(latest);
         }
     }
@@ -58,52 +61,76 @@ final class OffsetChecker {
 
     private void checkDirection(Committed before, Committed commit) {
         if (commit.offset() < before.offset()) {
-            findings.allowed(FindingKind.COMMIT_WENT_BACK, () -> story(before, commit.call(),
-                    commit.call().client() + " committed offset " + commit.offset() + " of " + commit.partition() + " " + Story.at(commit.call()) + ", after "
-                            + described(before) + "; group " + commit.group() + " may get the records in between again"));
+            findings.allowed(
+                    FindingKind.COMMIT_WENT_BACK,
+                    () -> story(
+                            before,
+                            commit.call(),
+                            commit.call().client() + " committed offset " + commit.offset() + " of "
+                                    + commit.partition() + " " + Story.at(commit.call()) + ", after "
+                                    + described(before) + "; group " + commit.group()
+                                    + " may get the records in between again"));
         }
     }
 
     /** @param firstRead its offset may come from a commit before the history began */
     private void checkRead(OffsetRead read, OffsetRead firstRead) {
-        int count = Search.firstIndex(certain, commit -> commit.call().endMicros() > read.call().beginMicros());
+        int count = Search.firstIndex(
+                certain, commit -> commit.call().endMicros() > read.call().beginMicros());
         Optional<Committed> latest = count == 0 ? Optional.empty() : Optional.of(latestBegun.get(count - 1));
         List<Committed> sources = byOffset.getOrDefault(read.offset(), List.of()).stream()
                 .filter(commit -> commit.call().beginMicros() < read.call().endMicros())
                 .toList();
-        if (sources.isEmpty() || sources.stream().anyMatch(source -> !isAborted(source, read) && !isReplaced(source, latest))) {
+        if (sources.isEmpty()
+                || sources.stream().anyMatch(source -> !isAborted(source, read) && !isReplaced(source, latest))) {
             return;
         }
         Committed source = sources.get(sources.size() - 1);
         if (!isAborted(source, read)) {
             lost(read, latest.orElseThrow());
         } else if (latest.isPresent() || firstRead.offset() != read.offset()) {
-            findings.brokenUnless(evidence.mayCoordinatorsHaveLost(), FindingKind.ABORTED_COMMIT, () -> story(source, read.call(),
-                    described(read) + ", but " + described(source) + " in a transaction that it has aborted"));
+            findings.brokenUnless(
+                    evidence.mayCoordinatorsHaveLost(),
+                    FindingKind.ABORTED_COMMIT,
+                    () -> story(
+                            source,
+                            read.call(),
+                            described(read) + ", but " + described(source) + " in a transaction that it has aborted"));
         }
     }
 
     private boolean isAborted(Committed commit, OffsetRead read) {
         return commit.isTransactional()
                 && evidence.endOfTransaction(commit.producer(), commit.call())
-                        .filter(end -> !end.isCommit() && end.call().endMicros() < read.call().beginMicros())
+                        .filter(end -> !end.isCommit()
+                                && end.call().endMicros() < read.call().beginMicros())
                         .isPresent();
     }
 
     private static boolean isReplaced(Committed commit, Optional<Committed> latest) {
-        return isCertain(commit) && latest.filter(later -> commit.call().endMicros() < later.call().beginMicros()).isPresent();
+        return isCertain(commit)
+                && latest.filter(later ->
+                                commit.call().endMicros() < later.call().beginMicros())
+                        .isPresent();
     }
 
     /** As in Kafka, a coordinator that does not know yet that it was replaced still answers from its own state. */
     private void lost(OffsetRead read, Committed latest) {
-        boolean mayBeFormer = !read.call().sender().node().equals(latest.call().sender().node());
-        findings.brokenUnless(mayBeFormer || evidence.mayCoordinatorsHaveLost(), FindingKind.LOST_COMMIT, () -> story(latest, read.call(),
-                described(read) + ", although " + described(latest) + " at " + latest.call().sender().node()));
+        boolean mayBeFormer =
+                !read.call().sender().node().equals(latest.call().sender().node());
+        findings.brokenUnless(
+                mayBeFormer || evidence.mayCoordinatorsHaveLost(),
+                FindingKind.LOST_COMMIT,
+                () -> story(
+                        latest,
+                        read.call(),
+                        described(read) + ", although " + described(latest) + " at "
+                                + latest.call().sender().node()));
     }
 
     private static String described(OffsetRead read) {
-        return read.call().sender().node() + " told " + read.call().client() + " " + Story.at(read.call()) + " that group " + read.group()
-                + " has committed offset " + read.offset() + " of " + read.partition();
+        return read.call().sender().node() + " told " + read.call().client() + " " + Story.at(read.call())
+                + " that group " + read.group() + " has committed offset " + read.offset() + " of " + read.partition();
     }
 
     private static String described(Committed commit) {

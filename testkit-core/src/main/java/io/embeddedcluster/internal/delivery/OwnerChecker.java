@@ -58,11 +58,20 @@ final class OwnerChecker {
         Holdings own = members.computeIfAbsent(heartbeat.member().id(), id -> new Holdings());
         Call call = heartbeat.call();
         own.givenAway.forEach((partition, assigned) -> {
-            if (call.isOk() && call.sender().node().equals(assigned.call().sender().node())) {
+            if (call.isOk()
+                    && call.sender().node().equals(assigned.call().sender().node())) {
                 String group = heartbeat.member().group();
-                findings.broken(FindingKind.TWO_OWNERS, () -> Story.of(partition, assigned.call(), call,
-                        "the coordinator of group " + group + " gave " + partition + " to " + assigned.call().client() + " " + Story.at(assigned.call())
-                                + ", although " + call.client() + " had not released it, and was still a member " + Story.at(call)).inGroup(group));
+                findings.broken(
+                        FindingKind.TWO_OWNERS,
+                        () -> Story.of(
+                                        partition,
+                                        assigned.call(),
+                                        call,
+                                        "the coordinator of group " + group + " gave " + partition + " to "
+                                                + assigned.call().client() + " " + Story.at(assigned.call())
+                                                + ", although " + call.client()
+                                                + " had not released it, and was still a member " + Story.at(call))
+                                .inGroup(group));
             }
         });
         own.givenAway.clear();

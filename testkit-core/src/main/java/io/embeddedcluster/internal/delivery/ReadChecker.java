@@ -35,31 +35,48 @@ final class ReadChecker {
             return;
         }
         Optional<Integer> unclean = log.uncleanEpochAfter(fetch.lastEpoch());
-        findings.brokenUnless(unclean.isPresent(), FindingKind.UNCOMMITTED_READ, () -> story(fetch,
-                got(fetch, lastOffset) + ", but the log does not have this record"
-                        + unclean.map(epoch -> ": an unclean election (leader epoch " + epoch + ") has removed it").orElse("")));
+        findings.brokenUnless(
+                unclean.isPresent(),
+                FindingKind.UNCOMMITTED_READ,
+                () -> story(
+                        fetch,
+                        got(fetch, lastOffset) + ", but the log does not have this record"
+                                + unclean.map(epoch ->
+                                                ": an unclean election (leader epoch " + epoch + ") has removed it")
+                                        .orElse("")));
     }
 
     private void checkBeginning(Fetched fetch) {
         if (fetch.firstOffset() > fetch.offset()) {
             log.firstValid(fetch.offset(), fetch.firstOffset())
-                    .ifPresent(skipped -> findings.broken(FindingKind.SKIPPED_RECORDS, () -> story(fetch,
-                            got(fetch, fetch.firstOffset()) + ", but had asked for offset " + fetch.offset() + ", and the log has offset " + skipped)));
+                    .ifPresent(skipped -> findings.broken(
+                            FindingKind.SKIPPED_RECORDS,
+                            () -> story(
+                                    fetch,
+                                    got(fetch, fetch.firstOffset()) + ", but had asked for offset " + fetch.offset()
+                                            + ", and the log has offset " + skipped)));
         }
     }
 
     private void checkTransactions(Fetched fetch) {
         long from = Math.max(fetch.offset(), fetch.firstOffset());
-        for (int i = Search.firstIndex(invalid, index -> log.batch(index).lastOffset() >= from); i < invalid.size(); i++) {
+        for (int i = Search.firstIndex(invalid, index -> log.batch(index).lastOffset() >= from);
+                i < invalid.size();
+                i++) {
             RecordBatch batch = log.batch(invalid.get(i));
             if (batch.baseOffset() >= fetch.endOffset()) {
                 return;
             }
             boolean isAborted = log.fate(invalid.get(i)) == LeaderLog.Fate.ABORTED;
             if (!log.mayBeGone(batch.baseOffset()) && looksValid(fetch, batch, isAborted)) {
-                findings.brokenUnless(!fetch.isReadCommitted() || log.hadUncleanElection(), FindingKind.ABORTED_READ, () -> story(fetch,
-                        got(fetch, batch.baseOffset()) + " as a valid record, but its transaction is " + (isAborted ? "aborted" : "still open")
-                                + "; the consumer has isolation.level=" + (fetch.isReadCommitted() ? "read_committed" : "read_uncommitted")));
+                findings.brokenUnless(
+                        !fetch.isReadCommitted() || log.hadUncleanElection(),
+                        FindingKind.ABORTED_READ,
+                        () -> story(
+                                fetch,
+                                got(fetch, batch.baseOffset()) + " as a valid record, but its transaction is "
+                                        + (isAborted ? "aborted" : "still open") + "; the consumer has isolation.level="
+                                        + (fetch.isReadCommitted() ? "read_committed" : "read_uncommitted")));
                 return;
             }
         }
@@ -70,11 +87,14 @@ final class ReadChecker {
         if (!fetch.isReadCommitted()) {
             return isAborted;
         }
-        return fetch.aborted().stream().noneMatch(start -> start.producerId() == batch.producerId() && start.firstOffset() <= batch.baseOffset());
+        return fetch.aborted().stream()
+                .noneMatch(
+                        start -> start.producerId() == batch.producerId() && start.firstOffset() <= batch.baseOffset());
     }
 
     private static String got(Fetched fetch, long offset) {
-        return "consumer " + fetch.call().client() + " got offset " + offset + " of " + fetch.partition() + " from " + fetch.call().sender().node() + " " + Story.at(fetch.call());
+        return "consumer " + fetch.call().client() + " got offset " + offset + " of " + fetch.partition() + " from "
+                + fetch.call().sender().node() + " " + Story.at(fetch.call());
     }
 
     private static Story story(Fetched fetch, String text) {

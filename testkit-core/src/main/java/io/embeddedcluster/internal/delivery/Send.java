@@ -24,7 +24,8 @@ final class Send {
         List<Send> sends = new ArrayList<>();
         Map<Contents, Send> latest = new HashMap<>();
         for (Produced attempt : writes) {
-            Contents contents = new Contents(attempt.call().client(), attempt.batch().fingerprint());
+            Contents contents =
+                    new Contents(attempt.call().client(), attempt.batch().fingerprint());
             Send send = latest.get(contents);
             if (send == null || !isRetry(send.last(), attempt)) {
                 send = new Send(log);
@@ -47,7 +48,8 @@ final class Send {
                     && (earlier.batch().baseSequence() == later.batch().baseSequence() || !call.isOk());
         }
         return call.beginMicros() == later.call().beginMicros()
-                || (earlier.acks() != 0 && (!call.isOk() || !call.sender().equals(later.call().sender())));
+                || (earlier.acks() != 0
+                        && (!call.isOk() || !call.sender().equals(later.call().sender())));
     }
 
     private void add(Produced attempt) {
@@ -77,12 +79,16 @@ final class Send {
     /** {@return whether the log lacks the batch, and neither retention nor compaction explains this} */
     boolean isMissing() {
         return stored.isEmpty()
-                && attempts.stream().noneMatch(attempt -> attempt.offset() != Produced.NOT_APPENDED && log.mayBeGone(attempt.offset()));
+                && attempts.stream()
+                        .noneMatch(attempt ->
+                                attempt.offset() != Produced.NOT_APPENDED && log.mayBeGone(attempt.offset()));
     }
 
     /** {@return the attempt after which the producer takes the batch for written} */
     Optional<Produced> acknowledged() {
-        return attempts.stream().filter(attempt -> attempt.call().isOk() || attempt.acks() == 0).findFirst();
+        return attempts.stream()
+                .filter(attempt -> attempt.call().isOk() || attempt.acks() == 0)
+                .findFirst();
     }
 
     /** {@return why the producer has sent the batch again after this attempt} */
@@ -91,7 +97,9 @@ final class Send {
         if (!call.isAnswered()) {
             return "it got no answer from " + call.sender().node();
         }
-        return call.isOk() ? "the answer of " + call.sender().node() + " did not arrive" : call.sender().node() + " answered " + call.error();
+        return call.isOk()
+                ? "the answer of " + call.sender().node() + " did not arrive"
+                : call.sender().node() + " answered " + call.error();
     }
 
     /** {@return why an acknowledged batch is missing} */
@@ -106,7 +114,8 @@ final class Send {
         }
         return answer + " with acks=all"
                 + log.uncleanEpochAfter(acknowledged.leaderEpoch())
-                        .map(epoch -> ", but an unclean election (leader epoch " + epoch + ") made a replica the leader that did not have it")
+                        .map(epoch -> ", but an unclean election (leader epoch " + epoch
+                                + ") made a replica the leader that did not have it")
                         .orElse(", but the log of the leader does not have it at offset " + acknowledged.offset());
     }
 

@@ -54,6 +54,8 @@ record Story(String text, String subject, String group, String client, long begi
         if (records.isEmpty()) {
             return batch.recordCount() == 1 ? "a record" : "a batch of " + batch.recordCount() + " records";
         }
-        return records.size() == 1 ? of(records.get(0)) : "a batch of " + records.size() + " records that begins with " + of(records.get(0));
+        return records.size() == 1
+                ? of(records.get(0))
+                : "a batch of " + records.size() + " records that begins with " + of(records.get(0));
     }
 }

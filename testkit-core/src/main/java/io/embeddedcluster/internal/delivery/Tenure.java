@@ -24,12 +24,15 @@ final class Tenure {
     final List<Fetched> fetches = new ArrayList<>();
 
     /** The committed offset that the member has read before its first fetch. */
-    @Nullable OffsetRead start;
+    @Nullable
+    OffsetRead start;
 
-    @Nullable Committed lastCommit;
+    @Nullable
+    Committed lastCommit;
 
     /** The member's request to leave the group, if it has ended this tenure. */
-    @Nullable Left leave;
+    @Nullable
+    Left leave;
 
     Tenure(Assigned assignment, PartitionId partition, @Nullable Tenure previous) {
         this.assignment = assignment;
@@ -61,7 +64,11 @@ final class Tenure {
 
     /** {@return the end of the records that the member has got; exclusive} */
     long fetchedEnd() {
-        return fetches.stream().filter(Fetched::hasRecords).mapToLong(Fetched::endOffset).max().orElse(0);
+        return fetches.stream()
+                .filter(Fetched::hasRecords)
+                .mapToLong(Fetched::endOffset)
+                .max()
+                .orElse(0);
     }
 
     /** {@return how the tenure has ended, as the predicate of a sentence} */
@@ -69,13 +76,15 @@ final class Tenure {
         if (leave == null) {
             return "lost the partition in a rebalance";
         }
-        return "left the group " + Story.at(leave.call()) + (leave.reason().isEmpty() ? "" : " (" + leave.reason().replaceAll("\\s+", " ") + ")");
+        return "left the group " + Story.at(leave.call())
+                + (leave.reason().isEmpty() ? "" : " (" + leave.reason().replaceAll("\\s+", " ") + ")");
     }
 
     /** {@return why the member has begun at the offset of its first fetch, if this offset is not the committed one} */
     String reasonOfStart() {
         return start != null && start.offset() == OffsetRead.NONE
-                ? "the group had no committed offset, so " + client() + " began at the end of the log (auto.offset.reset=latest)"
+                ? "the group had no committed offset, so " + client()
+                        + " began at the end of the log (auto.offset.reset=latest)"
                 : client() + " asked for a later offset, after a seek or a reset of its offset";
     }
 }

@@ -37,7 +37,8 @@ final class Tenures {
     static List<Tenure> of(Evidence evidence) {
         Tenures tenures = new Tenures();
         evidence.all(KafkaOperation.class)
-                .filter(operation -> !(operation instanceof Produced || operation instanceof Effect) && operation.call().isOk())
+                .filter(operation -> !(operation instanceof Produced || operation instanceof Effect)
+                        && operation.call().isOk())
                 .sorted(Comparator.comparingLong(operation -> operation.call().endMicros()))
                 .forEach(tenures::add);
         return tenures.all;
@@ -68,7 +69,9 @@ final class Tenures {
     private void assign(Assigned assigned) {
         Map<PartitionId, Tenure> owned = owned(assigned.member());
         Set<PartitionId> partitions = new LinkedHashSet<>(assigned.partitions());
-        List.copyOf(owned.values()).stream().filter(tenure -> !partitions.contains(tenure.partition)).forEach(this::end);
+        List.copyOf(owned.values()).stream()
+                .filter(tenure -> !partitions.contains(tenure.partition))
+                .forEach(this::end);
         partitions.removeAll(owned.keySet());
         for (PartitionId partition : partitions) {
             GroupPartition key = new GroupPartition(assigned.member().group(), partition);
@@ -79,7 +82,8 @@ final class Tenures {
             all.add(tenure);
             latest.put(key, tenure);
             owned.put(partition, tenure);
-            byReader.computeIfAbsent(new Reader(tenure.client(), partition), reader -> new ArrayList<>()).add(tenure);
+            byReader.computeIfAbsent(new Reader(tenure.client(), partition), reader -> new ArrayList<>())
+                    .add(tenure);
         }
     }
 

@@ -53,16 +53,27 @@ final class WriteChecker {
     }
 
     private void lost(Send send, Produced attempt) {
-        boolean isAllowed = attempt.acks() != Produced.ACKS_ALL || log.uncleanEpochAfter(attempt.leaderEpoch()).isPresent();
-        findings.brokenUnless(isAllowed, FindingKind.LOST_WRITE, () -> story(attempt, attempt,
-                sent(attempt) + ", and it is lost: " + send.reasonOfLoss(attempt)));
+        boolean isAllowed = attempt.acks() != Produced.ACKS_ALL
+                || log.uncleanEpochAfter(attempt.leaderEpoch()).isPresent();
+        findings.brokenUnless(
+                isAllowed,
+                FindingKind.LOST_WRITE,
+                () -> story(attempt, attempt, sent(attempt) + ", and it is lost: " + send.reasonOfLoss(attempt)));
     }
 
     private void abandoned(Send send) {
         Produced last = send.last();
-        findings.allowed(FindingKind.ABANDONED_WRITE, () -> story(send.first(), last,
-                sent(last) + ", and it is not in the log: " + Send.reasonOfRetry(last) + " " + Story.at(last.call())
-                        + (send.attemptCount() == 1 ? ", and the producer has not retried" : ", and the producer has stopped after " + send.attemptCount() + " attempts")));
+        findings.allowed(
+                FindingKind.ABANDONED_WRITE,
+                () -> story(
+                        send.first(),
+                        last,
+                        sent(last) + ", and it is not in the log: " + Send.reasonOfRetry(last) + " "
+                                + Story.at(last.call())
+                                + (send.attemptCount() == 1
+                                        ? ", and the producer has not retried"
+                                        : ", and the producer has stopped after " + send.attemptCount()
+                                                + " attempts")));
     }
 
     private void doubled(Produced first, Produced second) {
@@ -70,8 +81,14 @@ final class WriteChecker {
         boolean isPromised = producer.isIdempotent()
                 && producer.equals(second.batch().producer())
                 && first.batch().baseSequence() == second.batch().baseSequence();
-        findings.brokenUnless(!isPromised, FindingKind.DUPLICATE_BATCH, () -> story(first, second,
-                sent(first) + " twice, at offsets " + first.offset() + " and " + second.offset() + ": " + whyTwice(first, second)));
+        findings.brokenUnless(
+                !isPromised,
+                FindingKind.DUPLICATE_BATCH,
+                () -> story(
+                        first,
+                        second,
+                        sent(first) + " twice, at offsets " + first.offset() + " and " + second.offset() + ": "
+                                + whyTwice(first, second)));
     }
 
     /** {@return why the log has a batch twice} */
@@ -79,9 +96,10 @@ final class WriteChecker {
         String retry = first.call().beginMicros() == second.call().beginMicros()
                 ? "the request arrived twice"
                 : "the producer retried because " + Send.reasonOfRetry(first);
-        return retry + (first.batch().producer().isIdempotent()
-                ? ", and the leader did not recognize the duplicate"
-                : ", and with enable.idempotence=false the leader cannot recognize a duplicate");
+        return retry
+                + (first.batch().producer().isIdempotent()
+                        ? ", and the leader did not recognize the duplicate"
+                        : ", and with enable.idempotence=false the leader cannot recognize a duplicate");
     }
 
     /** A producer without idempotence sends its batches over one connection, in their order. */
@@ -98,9 +116,14 @@ final class WriteChecker {
                 highest.put(sender, send);
             } else {
                 Produced retried = earlier.stored().get(0);
-                findings.allowed(FindingKind.REORDERED_WRITE, () -> story(earlier.first(), retried,
-                        overtaken(retried, later) + ": the producer retried because " + Send.reasonOfRetry(earlier.first())
-                                + ", and with enable.idempotence=false the later batch did not wait"));
+                findings.allowed(
+                        FindingKind.REORDERED_WRITE,
+                        () -> story(
+                                earlier.first(),
+                                retried,
+                                overtaken(retried, later) + ": the producer retried because "
+                                        + Send.reasonOfRetry(earlier.first())
+                                        + ", and with enable.idempotence=false the later batch did not wait"));
             }
         }
     }
@@ -108,18 +131,24 @@ final class WriteChecker {
     private void checkOrderOfSequences(List<Produced> inLog) {
         Map<ProducerEpoch, Produced> latest = new HashMap<>();
         for (Produced write : inLog) {
-            Produced before = write.batch().producer().isIdempotent() ? latest.put(write.batch().producer(), write) : null;
+            Produced before = write.batch().producer().isIdempotent()
+                    ? latest.put(write.batch().producer(), write)
+                    : null;
             if (before != null) {
                 int distance = before.batch().baseSequence() - write.batch().baseSequence();
                 if (distance > 0 && distance < MAX_SEQUENCE_DISTANCE) {
-                    findings.broken(FindingKind.REORDERED_WRITE, () -> story(before, write, overtaken(write, before) + ", although the producer is idempotent"));
+                    findings.broken(
+                            FindingKind.REORDERED_WRITE,
+                            () -> story(
+                                    before, write, overtaken(write, before) + ", although the producer is idempotent"));
                 }
             }
         }
     }
 
     private String overtaken(Produced earlier, Produced later) {
-        return sent(earlier) + " before " + Story.of(later.batch()) + ", but it has offset " + earlier.offset() + ", after offset " + later.offset();
+        return sent(earlier) + " before " + Story.of(later.batch()) + ", but it has offset " + earlier.offset()
+                + ", after offset " + later.offset();
     }
 
     private void checkTransaction(Produced write) {
@@ -132,9 +161,15 @@ final class WriteChecker {
                 .ifPresent(end -> findings.brokenUnless(
                         log.hadUncleanElection() || evidence.mayCoordinatorsHaveLost(),
                         FindingKind.TORN_TRANSACTION,
-                        () -> Story.of(partition, write.call(), end.call(),
-                                sent(write) + " in a transaction of " + end.transactionalId() + ", and was told " + Story.at(end.call())
-                                        + " that the transaction is " + (end.isCommit() ? "committed, but the log has it as aborted" : "aborted, but the log has it as committed"))));
+                        () -> Story.of(
+                                partition,
+                                write.call(),
+                                end.call(),
+                                sent(write) + " in a transaction of " + end.transactionalId() + ", and was told "
+                                        + Story.at(end.call()) + " that the transaction is "
+                                        + (end.isCommit()
+                                                ? "committed, but the log has it as aborted"
+                                                : "aborted, but the log has it as committed"))));
     }
 
     private void findEqualRecords(List<Produced> inLog) {
@@ -147,12 +182,19 @@ final class WriteChecker {
                 continue;
             }
             for (LogRecord record : write.batch().records()) {
-                Produced first = record.value() == null ? null : firstWrites.putIfAbsent(Arrays.asList(record.key(), record.value()), write);
+                Produced first = record.value() == null
+                        ? null
+                        : firstWrites.putIfAbsent(Arrays.asList(record.key(), record.value()), write);
                 if (first != null && !author(first).equals(author(write))) {
-                    findings.allowed(FindingKind.REPEATED_RECORD, () -> story(first, write,
-                            "two producers wrote " + Story.of(record) + " to " + partition + ": " + first.call().client() + " " + Story.at(first.call()) + ", and "
-                                    + write.call().client() + " " + Story.at(write.call())
-                                    + "; Kafka stops an old instance of an application only if both instances have the same transactional.id"));
+                    findings.allowed(
+                            FindingKind.REPEATED_RECORD,
+                            () -> story(
+                                    first,
+                                    write,
+                                    "two producers wrote " + Story.of(record) + " to " + partition + ": "
+                                            + first.call().client() + " " + Story.at(first.call()) + ", and "
+                                            + write.call().client() + " " + Story.at(write.call())
+                                            + "; Kafka stops an old instance of an application only if both instances have the same transactional.id"));
                 }
             }
         }

@@ -1,17 +1,17 @@
 package io.embeddedcluster.internal.handle;
 
-import io.embeddedcluster.history.History;
-import io.embeddedcluster.EngineCapability;
-import java.util.Optional;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.Node;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.internal.engine.ClusterHandle;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Adapts a {@link Cluster} to the interface that the JUnit extension and the stand-alone program use for every system. Threading: any
@@ -36,7 +36,9 @@ public record KafkaHandle(Cluster cluster) implements ClusterHandle {
 
     @Override
     public Optional<History> history() {
-        return cluster.supports(EngineCapability.HISTORY) ? Optional.of(cluster.history()).filter(History::isRecording) : Optional.empty();
+        return cluster.supports(EngineCapability.HISTORY)
+                ? Optional.of(cluster.history()).filter(History::isRecording)
+                : Optional.empty();
     }
 
     @Override

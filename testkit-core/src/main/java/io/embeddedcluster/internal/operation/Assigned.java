@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  * @param generation the generation of a classic group, or else the member epoch
  * @param isClassic whether a member has made the assignment, and not the coordinator (KIP-848)
  */
-public record Assigned(Call call, Member member, int generation, boolean isClassic, List<PartitionId> partitions) implements KafkaOperation {
+public record Assigned(Call call, Member member, int generation, boolean isClassic, List<PartitionId> partitions)
+        implements KafkaOperation {
 
     /** Copies the list. */
     public Assigned {
@@ -28,6 +29,10 @@ public record Assigned(Call call, Member member, int generation, boolean isClass
 
     @Override
     public Operation view() {
-        return call.view("assign", member.group(), "generation=" + generation + " partitions=" + partitions.stream().map(PartitionId::toString).collect(Collectors.joining(",")));
+        return call.view(
+                "assign",
+                member.group(),
+                "generation=" + generation + " partitions="
+                        + partitions.stream().map(PartitionId::toString).collect(Collectors.joining(",")));
     }
 }

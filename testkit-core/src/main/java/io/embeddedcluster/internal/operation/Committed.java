@@ -7,7 +7,8 @@ import io.embeddedcluster.history.Operation;
  *
  * @param producer the producer in whose transaction the offset is; {@link ProducerEpoch#NONE} if it is in no transaction
  */
-public record Committed(Call call, String group, PartitionId partition, long offset, ProducerEpoch producer) implements KafkaOperation {
+public record Committed(Call call, String group, PartitionId partition, long offset, ProducerEpoch producer)
+        implements KafkaOperation {
 
     /** {@return this commit with its answer} */
     public Committed answered(long micros, short errorCode) {

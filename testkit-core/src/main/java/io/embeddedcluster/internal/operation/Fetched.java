@@ -12,7 +12,16 @@ import java.util.List;
  * @param lastEpoch the leader epoch of the last batch
  * @param aborted the transactions that the answer calls aborted
  */
-public record Fetched(Call call, PartitionId partition, boolean isReadCommitted, long offset, long firstOffset, long endOffset, int lastEpoch, List<AbortedStart> aborted) implements KafkaOperation {
+public record Fetched(
+        Call call,
+        PartitionId partition,
+        boolean isReadCommitted,
+        long offset,
+        long firstOffset,
+        long endOffset,
+        int lastEpoch,
+        List<AbortedStart> aborted)
+        implements KafkaOperation {
 
     /** {@return whether the answer has a batch} */
     public boolean hasRecords() {
@@ -30,16 +39,27 @@ public record Fetched(Call call, PartitionId partition, boolean isReadCommitted,
     }
 
     static Fetched read(Call call, OperationReader in) {
-        return new Fetched(call, in.partition(), in.flag(), in.number(), in.number(), in.number(), in.smallNumber(), in.aborted());
+        return new Fetched(
+                call, in.partition(), in.flag(), in.number(), in.number(), in.number(), in.smallNumber(), in.aborted());
     }
 
     @Override
     public void write(OperationWriter out) {
-        out.partition(partition).flag(isReadCommitted).number(offset).number(firstOffset).number(endOffset).smallNumber(lastEpoch).aborted(aborted);
+        out.partition(partition)
+                .flag(isReadCommitted)
+                .number(offset)
+                .number(firstOffset)
+                .number(endOffset)
+                .smallNumber(lastEpoch)
+                .aborted(aborted);
     }
 
     @Override
     public Operation view() {
-        return call.view("fetch", partition, "offset=" + offset + " end=" + endOffset + " isolation=" + (isReadCommitted ? "read_committed" : "read_uncommitted"));
+        return call.view(
+                "fetch",
+                partition,
+                "offset=" + offset + " end=" + endOffset + " isolation="
+                        + (isReadCommitted ? "read_committed" : "read_uncommitted"));
     }
 }

@@ -9,7 +9,8 @@ import java.util.List;
  * @param namesPartitions whether the heartbeat says which partitions the member has; if not, they have not changed
  * @param owned these partitions
  */
-public record Heartbeat(Call call, Member member, boolean namesPartitions, List<PartitionId> owned) implements KafkaOperation {
+public record Heartbeat(Call call, Member member, boolean namesPartitions, List<PartitionId> owned)
+        implements KafkaOperation {
 
     /** Copies the list. */
     public Heartbeat {

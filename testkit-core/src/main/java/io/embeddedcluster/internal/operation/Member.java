@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.operation;
 
-
 /**
  * A member of a consumer group.
  *

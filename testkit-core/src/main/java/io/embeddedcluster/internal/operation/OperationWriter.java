@@ -16,7 +16,9 @@ public final class OperationWriter {
         OperationWriter writer = new OperationWriter();
         Call call = operation.call();
         writer.out.writeInt8((byte) OperationType.indexOf(operation));
-        writer.text(call.client()).text(call.sender().connection()).text(call.sender().node());
+        writer.text(call.client())
+                .text(call.sender().connection())
+                .text(call.sender().node());
         writer.number(call.beginMicros()).number(call.endMicros());
         writer.out.writeInt16(call.error().code());
         operation.write(writer);
@@ -69,7 +71,10 @@ public final class OperationWriter {
         byte[] bytes = new byte[batch.bytes().remaining()];
         batch.bytes().duplicate().get(bytes);
         out.writeBytes(bytes, true);
-        return producer(batch.producer()).smallNumber(batch.baseSequence()).smallNumber(batch.recordCount()).number(batch.fingerprint());
+        return producer(batch.producer())
+                .smallNumber(batch.baseSequence())
+                .smallNumber(batch.recordCount())
+                .number(batch.fingerprint());
     }
 
     OperationWriter aborted(List<AbortedStart> transactions) {

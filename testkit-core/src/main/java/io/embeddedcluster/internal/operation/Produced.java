@@ -9,7 +9,8 @@ import io.embeddedcluster.history.Operation;
  * @param offset the offset at which the leader has appended the batch, now or at an earlier attempt; {@link #NOT_APPENDED} if it has not
  * @param leaderEpoch the epoch of this leader
  */
-public record Produced(Call call, PartitionId partition, SentBatch batch, int acks, long offset, int leaderEpoch) implements KafkaOperation {
+public record Produced(Call call, PartitionId partition, SentBatch batch, int acks, long offset, int leaderEpoch)
+        implements KafkaOperation {
 
     /** The producer waits for all in-sync replicas. */
     public static final int ACKS_ALL = -1;
@@ -43,6 +44,10 @@ public record Produced(Call call, PartitionId partition, SentBatch batch, int ac
 
     @Override
     public Operation view() {
-        return call.view("produce", partition, "records=" + batch.recordCount() + (offset == NOT_APPENDED ? "" : " offset=" + offset) + " acks=" + acksText());
+        return call.view(
+                "produce",
+                partition,
+                "records=" + batch.recordCount() + (offset == NOT_APPENDED ? "" : " offset=" + offset) + " acks="
+                        + acksText());
     }
 }

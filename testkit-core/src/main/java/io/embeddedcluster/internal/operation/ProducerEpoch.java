@@ -6,7 +6,8 @@ import io.embeddedcluster.internal.kafka.record.RecordBatch;
 public record ProducerEpoch(long id, short epoch) {
 
     /** The producer is not idempotent. */
-    public static final ProducerEpoch NONE = new ProducerEpoch(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH);
+    public static final ProducerEpoch NONE =
+            new ProducerEpoch(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH);
 
     /** {@return the producer of a batch} */
     public static ProducerEpoch of(RecordBatch batch) {

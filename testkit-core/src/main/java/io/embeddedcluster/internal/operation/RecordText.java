@@ -18,14 +18,17 @@ public final class RecordText {
 
     /** {@return the text of a key or a value in UTF-8; {@code null} as a word if there is none} */
     public static String of(@Nullable ByteBuffer bytes) {
-        return bytes == null ? "null" : of(StandardCharsets.UTF_8.decode(bytes.duplicate()).toString());
+        return bytes == null
+                ? "null"
+                : of(StandardCharsets.UTF_8.decode(bytes.duplicate()).toString());
     }
 
     /** {@return the text itself, or the beginning of a long text and a digest of all of it} */
     public static String of(String text) {
         String shown = text;
         if (text.length() > MAX_CHARACTERS) {
-            shown = text.substring(0, SHOWN_CHARACTERS) + "…#" + HexFormat.of().formatHex(digest(text), 0, DIGEST_BYTES);
+            shown = text.substring(0, SHOWN_CHARACTERS) + "…#"
+                    + HexFormat.of().formatHex(digest(text), 0, DIGEST_BYTES);
         }
         // A history stores UTF-8, which cannot hold half of a surrogate pair.
         return new String(shown.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);

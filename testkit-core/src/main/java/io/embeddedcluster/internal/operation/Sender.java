@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.operation;
 
-
 /**
  * The connection over which a request came.
  *

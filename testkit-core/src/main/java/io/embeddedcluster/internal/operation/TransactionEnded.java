@@ -3,7 +3,8 @@ package io.embeddedcluster.internal.operation;
 import io.embeddedcluster.history.Operation;
 
 /** A producer has asked to commit or to abort its transaction. */
-public record TransactionEnded(Call call, String transactionalId, ProducerEpoch producer, boolean isCommit) implements KafkaOperation {
+public record TransactionEnded(Call call, String transactionalId, ProducerEpoch producer, boolean isCommit)
+        implements KafkaOperation {
 
     static TransactionEnded read(Call call, OperationReader in) {
         return new TransactionEnded(call, in.text(), in.producer(), in.flag());

@@ -53,9 +53,12 @@ final class FetchExchange implements Exchange {
         }
         Call call = arrival.answered(response.errorCode());
         Map<PartitionId, PartitionData> answers = new HashMap<>();
-        response.responses().forEach(topic -> topic.partitions()
-                .forEach(answer -> answers.put(arrival.partition(topic.topic(), topic.topicId(), answer.partitionIndex()), answer)));
-        offsets.forEach((partition, offset) -> fetched(call, partition, offset, answers.getOrDefault(partition, new PartitionData()))
+        response.responses()
+                .forEach(topic -> topic.partitions()
+                        .forEach(answer -> answers.put(
+                                arrival.partition(topic.topic(), topic.topicId(), answer.partitionIndex()), answer)));
+        offsets.forEach((partition, offset) -> fetched(
+                        call, partition, offset, answers.getOrDefault(partition, new PartitionData()))
                 .filter(positions::isNews)
                 .ifPresent(arrival.recording()::add));
     }
@@ -66,7 +69,8 @@ final class FetchExchange implements Exchange {
         }
         Records records = Objects.requireNonNullElse(answer.records(), Records.NONE);
         if (records.sizeBytes() == 0) {
-            return Optional.of(new Fetched(call, partition, isReadCommitted, offset, offset, offset, RecordBatch.NO_LEADER_EPOCH, List.of()));
+            return Optional.of(new Fetched(
+                    call, partition, isReadCommitted, offset, offset, offset, RecordBatch.NO_LEADER_EPOCH, List.of()));
         }
         ByteBuffer[] parts = records.parts();
         long firstOffset = new RecordBatch(parts[0]).baseOffset();
@@ -75,13 +79,23 @@ final class FetchExchange implements Exchange {
                 .map(each -> new AbortedStart(each.producerId(), each.firstOffset()))
                 .toList();
         return lastBatch(parts[parts.length - 1])
-                .map(last -> new Fetched(call, partition, isReadCommitted, offset, firstOffset, last.lastOffset() + 1, last.leaderEpoch(), aborted));
+                .map(last -> new Fetched(
+                        call,
+                        partition,
+                        isReadCommitted,
+                        offset,
+                        firstOffset,
+                        last.lastOffset() + 1,
+                        last.leaderEpoch(),
+                        aborted));
     }
 
     /** A fault may have damaged the log. Then the consumer cannot read the batch either. */
     private static Optional<RecordBatch> lastBatch(ByteBuffer wholeBatches) {
         try {
-            return RecordBatch.split(wholeBatches).stream().reduce((earlier, later) -> later).filter(RecordBatch::isIntact);
+            return RecordBatch.split(wholeBatches).stream()
+                    .reduce((earlier, later) -> later)
+                    .filter(RecordBatch::isIntact);
         } catch (RecordFormatException damaged) {
             return Optional.empty();
         }

@@ -38,7 +38,9 @@ final class MemberExchanges {
         arrival.begin(List.of(new Joined(arrival.call(), new Member(request.groupId(), request.memberId(), isStatic))));
         return message -> {
             JoinGroupResponse response = (JoinGroupResponse) message;
-            arrival.end(List.of(new Joined(arrival.answered(response.errorCode()), new Member(request.groupId(), response.memberId(), isStatic))));
+            arrival.end(List.of(new Joined(
+                    arrival.answered(response.errorCode()),
+                    new Member(request.groupId(), response.memberId(), isStatic))));
         };
     }
 
@@ -52,8 +54,15 @@ final class MemberExchanges {
             SyncGroupResponse response = (SyncGroupResponse) message;
             if (response.errorCode() == ErrorCode.NONE.code()) {
                 ConsumerProtocol.partitions(response.assignment())
-                        .ifPresent(partitions -> arrival.recording().add(new Assigned(
-                                arrival.answered(response.errorCode()), member, request.generationId(), true, partitions.stream().map(arrival::partition).toList())));
+                        .ifPresent(partitions -> arrival.recording()
+                                .add(new Assigned(
+                                        arrival.answered(response.errorCode()),
+                                        member,
+                                        request.generationId(),
+                                        true,
+                                        partitions.stream()
+                                                .map(arrival::partition)
+                                                .toList())));
             }
         };
     }
@@ -63,7 +72,10 @@ final class MemberExchanges {
         Function<Call, List<Left>> operations = call -> request.members().isEmpty()
                 ? List.of(new Left(call, new Member(request.groupId(), request.memberId(), false), ""))
                 : request.members().stream()
-                        .map(each -> new Left(call, new Member(request.groupId(), each.memberId(), each.groupInstanceId() != null), Objects.requireNonNullElse(each.reason(), "")))
+                        .map(each -> new Left(
+                                call,
+                                new Member(request.groupId(), each.memberId(), each.groupInstanceId() != null),
+                                Objects.requireNonNullElse(each.reason(), "")))
                         .toList();
         arrival.begin(operations.apply(arrival.call()));
         return response -> arrival.end(operations.apply(arrival.answered(((LeaveGroupResponse) response).errorCode())));
@@ -81,14 +93,16 @@ final class MemberExchanges {
                 List<PartitionId> partitions = assignment.topicPartitions().stream()
                         .flatMap(topic -> partitions(arrival, topic.topicId(), topic.partitions()))
                         .toList();
-                operations.add(new Assigned(call, member(request, memberId), response.memberEpoch(), false, partitions));
+                operations.add(
+                        new Assigned(call, member(request, memberId), response.memberEpoch(), false, partitions));
             }
             arrival.end(operations);
         };
     }
 
     /** KIP-848: a member joins with the epoch 0, and leaves with a negative epoch. */
-    private static KafkaOperation heartbeat(Arrival arrival, Call call, ConsumerGroupHeartbeatRequest request, String memberId) {
+    private static KafkaOperation heartbeat(
+            Arrival arrival, Call call, ConsumerGroupHeartbeatRequest request, String memberId) {
         Member member = member(request, memberId);
         if (request.memberEpoch() <= 0) {
             return request.memberEpoch() == 0 ? new Joined(call, member) : new Left(call, member, "");
@@ -96,7 +110,13 @@ final class MemberExchanges {
         List<ConsumerGroupHeartbeatRequest.TopicPartitions> owned = request.topicPartitions();
         return owned == null
                 ? new Heartbeat(call, member, false, List.of())
-                : new Heartbeat(call, member, true, owned.stream().flatMap(topic -> partitions(arrival, topic.topicId(), topic.partitions())).toList());
+                : new Heartbeat(
+                        call,
+                        member,
+                        true,
+                        owned.stream()
+                                .flatMap(topic -> partitions(arrival, topic.topicId(), topic.partitions()))
+                                .toList());
     }
 
     private static Member member(ConsumerGroupHeartbeatRequest request, String memberId) {

@@ -27,13 +27,23 @@ final class OffsetExchanges {
 
     static Exchange commit(Arrival arrival, OffsetCommitRequest request) {
         List<Committed> commits = new ArrayList<>();
-        request.topics().forEach(topic -> topic.partitions().forEach(each -> commits.add(new Committed(
-                arrival.call(), request.groupId(), arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()), each.committedOffset(), ProducerEpoch.NONE))));
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(each -> commits.add(new Committed(
+                                arrival.call(),
+                                request.groupId(),
+                                arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                each.committedOffset(),
+                                ProducerEpoch.NONE))));
         arrival.begin(commits);
         return response -> {
             Map<PartitionId, Short> errors = new HashMap<>();
-            ((OffsetCommitResponse) response).topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> errors.put(arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()), each.errorCode())));
+            ((OffsetCommitResponse) response)
+                    .topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> errors.put(
+                                    arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                    each.errorCode())));
             end(arrival, commits, errors);
         };
     }
@@ -41,13 +51,23 @@ final class OffsetExchanges {
     static Exchange commit(Arrival arrival, TxnOffsetCommitRequest request) {
         ProducerEpoch producer = new ProducerEpoch(request.producerId(), request.producerEpoch());
         List<Committed> commits = new ArrayList<>();
-        request.topics().forEach(topic -> topic.partitions().forEach(each -> commits.add(new Committed(
-                arrival.call(), request.groupId(), arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()), each.committedOffset(), producer))));
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(each -> commits.add(new Committed(
+                                arrival.call(),
+                                request.groupId(),
+                                arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                each.committedOffset(),
+                                producer))));
         arrival.begin(commits);
         return response -> {
             Map<PartitionId, Short> errors = new HashMap<>();
-            ((TxnOffsetCommitResponse) response).topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> errors.put(arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()), each.errorCode())));
+            ((TxnOffsetCommitResponse) response)
+                    .topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> errors.put(
+                                    arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                    each.errorCode())));
             end(arrival, commits, errors);
         };
     }
@@ -55,7 +75,9 @@ final class OffsetExchanges {
     private static void end(Arrival arrival, List<Committed> commits, Map<PartitionId, Short> errors) {
         long micros = arrival.recording().tick();
         arrival.end(commits.stream()
-                .map(commit -> errors.containsKey(commit.partition()) ? commit.answered(micros, errors.get(commit.partition())) : commit)
+                .map(commit -> errors.containsKey(commit.partition())
+                        ? commit.answered(micros, errors.get(commit.partition()))
+                        : commit)
                 .toList());
     }
 
@@ -63,12 +85,23 @@ final class OffsetExchanges {
     static Exchange read(Arrival arrival, OffsetFetchRequest request) {
         return message -> {
             OffsetFetchResponse response = (OffsetFetchResponse) message;
-            response.topics().forEach(topic -> topic.partitions().stream()
-                    .filter(each -> response.errorCode() == NO_ERROR && each.errorCode() == NO_ERROR)
-                    .forEach(each -> read(arrival, request.groupId(), arrival.partition(topic.name(), Uuid.ZERO, each.partitionIndex()), each.committedOffset())));
-            response.groups().forEach(group -> group.topics().forEach(topic -> topic.partitions().stream()
-                    .filter(each -> group.errorCode() == NO_ERROR && each.errorCode() == NO_ERROR)
-                    .forEach(each -> read(arrival, group.groupId(), arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()), each.committedOffset()))));
+            response.topics()
+                    .forEach(topic -> topic.partitions().stream()
+                            .filter(each -> response.errorCode() == NO_ERROR && each.errorCode() == NO_ERROR)
+                            .forEach(each -> read(
+                                    arrival,
+                                    request.groupId(),
+                                    arrival.partition(topic.name(), Uuid.ZERO, each.partitionIndex()),
+                                    each.committedOffset())));
+            response.groups()
+                    .forEach(group -> group.topics()
+                            .forEach(topic -> topic.partitions().stream()
+                                    .filter(each -> group.errorCode() == NO_ERROR && each.errorCode() == NO_ERROR)
+                                    .forEach(each -> read(
+                                            arrival,
+                                            group.groupId(),
+                                            arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                            each.committedOffset()))));
         };
     }
 

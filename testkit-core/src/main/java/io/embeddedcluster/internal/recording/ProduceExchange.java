@@ -30,7 +30,13 @@ final class ProduceExchange implements Exchange {
             for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
                 PartitionId partition = arrival.partition(topic.name(), topic.topicId(), data.index());
                 batchOf(data.records())
-                        .ifPresent(batch -> batches.add(new Produced(arrival.call(), partition, batch, request.acks(), Produced.NOT_APPENDED, RecordBatch.NO_LEADER_EPOCH)));
+                        .ifPresent(batch -> batches.add(new Produced(
+                                arrival.call(),
+                                partition,
+                                batch,
+                                request.acks(),
+                                Produced.NOT_APPENDED,
+                                RecordBatch.NO_LEADER_EPOCH)));
             }
         }
         arrival.begin(batches);
@@ -49,7 +55,8 @@ final class ProduceExchange implements Exchange {
     public void appended(TopicPartition partition, long baseOffset, int leaderEpoch) {
         for (int i = batches.size() - 1; i >= 0; i--) {
             Produced batch = batches.get(i);
-            if (batch.partition().partition() == partition.partition() && batch.partition().topic().equals(partition.topic())) {
+            if (batch.partition().partition() == partition.partition()
+                    && batch.partition().topic().equals(partition.topic())) {
                 Produced appended = batch.appendedAt(baseOffset, leaderEpoch);
                 if (batch.offset() == Produced.NOT_APPENDED) {
                     batches.set(i, appended);
@@ -68,7 +75,8 @@ final class ProduceExchange implements Exchange {
         Map<PartitionId, Short> errors = new HashMap<>();
         for (ProduceResponse.TopicProduceResponse topic : ((ProduceResponse) response).responses()) {
             topic.partitionResponses()
-                    .forEach(answer -> errors.put(arrival.partition(topic.name(), topic.topicId(), answer.index()), answer.errorCode()));
+                    .forEach(answer -> errors.put(
+                            arrival.partition(topic.name(), topic.topicId(), answer.index()), answer.errorCode()));
         }
         batches.replaceAll(batch -> batch.answered(micros, Objects.requireNonNull(errors.get(batch.partition()))));
         arrival.end(batches);

@@ -5,6 +5,7 @@ import static io.embeddedcluster.internal.delivery.Past.batch;
 import static io.embeddedcluster.internal.delivery.Past.idempotent;
 import static io.embeddedcluster.internal.delivery.Past.member;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -31,7 +32,12 @@ class DeliveryCheckTest {
     }
 
     private static void shows(Past past, String beginning, String... parts) {
-        assertThat(Past.lines(past.findings())).singleElement().asString().startsWith(beginning).containsSubsequence(Stream.concat(Stream.of(beginning), Stream.of(parts)).toList());
+        assertThat(Past.lines(past.findings()))
+                .singleElement()
+                .asString()
+                .startsWith(beginning)
+                .containsSubsequence(
+                        Stream.concat(Stream.of(beginning), Stream.of(parts)).toList());
     }
 
     private static void showsNothing(Past past) {
@@ -45,7 +51,11 @@ class DeliveryCheckTest {
 
     @Test
     void lostWrite() {
-        shows(writtenWith(-1).elect(0), "BROKEN lost-write", "producer shop sent \"a coat\" to orders-0", "broker-1 acknowledged it at 3 ms");
+        shows(
+                writtenWith(-1).elect(0),
+                "BROKEN lost-write",
+                "producer shop sent \"a coat\" to orders-0",
+                "broker-1 acknowledged it at 3 ms");
         shows(writtenWith(-1).elect(0).write("a hat"), "BROKEN lost-write");
         shows(writtenWith(-1).electUncleanly(0), "ALLOWED lost-write", "unclean election (leader epoch 1)");
         shows(past().electUncleanly(0).write("a coat").elect(0), "BROKEN lost-write");
@@ -57,7 +67,11 @@ class DeliveryCheckTest {
 
     @Test
     void abandonedWrite() {
-        shows(past().refuse(batch("a coat")), "ALLOWED abandoned-write", "answered NOT_LEADER_OR_FOLLOWER", "has not retried");
+        shows(
+                past().refuse(batch("a coat")),
+                "ALLOWED abandoned-write",
+                "answered NOT_LEADER_OR_FOLLOWER",
+                "has not retried");
         shows(past().refuse(batch("a coat")).refuse(batch("a coat")), "ALLOWED abandoned-write", "after 2 attempts");
         showsNothing(past().refuse(batch("a coat")).write("a coat"));
     }
@@ -67,20 +81,32 @@ class DeliveryCheckTest {
         Past kept = past();
         showsNothing(kept.append(kept.unanswered("shop"), -1, batch("a coat")));
         Past lost = past();
-        shows(lost.append(lost.unanswered("shop"), -1, batch("a coat")).elect(0), "ALLOWED abandoned-write", "no answer");
+        shows(
+                lost.append(lost.unanswered("shop"), -1, batch("a coat")).elect(0),
+                "ALLOWED abandoned-write",
+                "no answer");
     }
 
     @Test
     void duplicateBatch() {
-        shows(past().write("a coat").reconnect().write("a coat"), "ALLOWED duplicate-batch", "offsets 0 and 1", "enable.idempotence=false");
-        shows(past().write(idempotent("a coat", 0)).reconnect().write(idempotent("a coat", 0)), "BROKEN duplicate-batch");
+        shows(
+                past().write("a coat").reconnect().write("a coat"),
+                "ALLOWED duplicate-batch",
+                "offsets 0 and 1",
+                "enable.idempotence=false");
+        shows(
+                past().write(idempotent("a coat", 0)).reconnect().write(idempotent("a coat", 0)),
+                "BROKEN duplicate-batch");
         showsNothing(past().write("a coat", "a coat"));
         showsNothing(past().write(idempotent("a coat", 0)).reconnect().write(idempotent("a coat", 1)));
     }
 
     @Test
     void reorderedWrite() {
-        shows(past().refuse(batch("1")).write("2", "1"), "ALLOWED reordered-write", "sent \"1\" to orders-0 before \"2\"");
+        shows(
+                past().refuse(batch("1")).write("2", "1"),
+                "ALLOWED reordered-write",
+                "sent \"1\" to orders-0 before \"2\"");
         shows(past().write(idempotent("2", 1)).write(idempotent("1", 0)), "BROKEN reordered-write");
         showsNothing(past().refuse(batch("1")).refuse(batch("2")).write("1", "2"));
         showsNothing(past().refuse(idempotent("2", 1)).write(idempotent("1", 0)).write(idempotent("2", 1)));
@@ -93,21 +119,37 @@ class DeliveryCheckTest {
 
     @Test
     void tornTransaction() {
-        shows(inTransaction().endTransaction(true).marker(false), "BROKEN torn-transaction", "committed, but the log has it as aborted");
-        shows(inTransaction().endTransaction(false).marker(true), "BROKEN torn-transaction", "aborted, but the log has it as committed");
-        shows(inTransaction().endTransaction(true).electCoordinatorUncleanly().marker(false), "ALLOWED torn-transaction");
+        shows(
+                inTransaction().endTransaction(true).marker(false),
+                "BROKEN torn-transaction",
+                "committed, but the log has it as aborted");
+        shows(
+                inTransaction().endTransaction(false).marker(true),
+                "BROKEN torn-transaction",
+                "aborted, but the log has it as committed");
+        shows(
+                inTransaction().endTransaction(true).electCoordinatorUncleanly().marker(false),
+                "ALLOWED torn-transaction");
         showsNothing(inTransaction().endTransaction(true).marker(true));
         showsNothing(inTransaction().endTransaction(true));
         Past timedOut = inTransaction();
-        showsNothing(timedOut.add(new TransactionEnded(timedOut.unanswered("shop"), "billing", Past.PRODUCER, true)).marker(false));
+        showsNothing(timedOut.add(new TransactionEnded(timedOut.unanswered("shop"), "billing", Past.PRODUCER, true))
+                .marker(false));
     }
 
     @Test
     void uncommittedRead() {
         Past unanswered = past();
-        unanswered.append(unanswered.unanswered("shop"), -1, batch("a coat")).fetch("a", 0, 1).elect(0).write("a coat");
+        unanswered
+                .append(unanswered.unanswered("shop"), -1, batch("a coat"))
+                .fetch("a", 0, 1)
+                .elect(0)
+                .write("a coat");
         shows(unanswered, "BROKEN uncommitted-read", "consumer a got offset 0 of orders-0 from broker-1");
-        assertThat(Past.lines(past().write("a coat").fetch("a", 0, 1).electUncleanly(0).findings()))
+        assertThat(Past.lines(past().write("a coat")
+                        .fetch("a", 0, 1)
+                        .electUncleanly(0)
+                        .findings()))
                 .anyMatch(line -> line.startsWith("ALLOWED uncommitted-read"))
                 .noneMatch(line -> line.startsWith("BROKEN"));
         showsNothing(past().write("a coat").fetch("a", 0, 1).elect(1));
@@ -137,8 +179,19 @@ class DeliveryCheckTest {
 
     @Test
     void recordsThatAGroupSkips() {
-        shows(past().write("1").takeOver("a", 1, -1).fetch("a", 1, 1), "ALLOWED skipped-records", "never got offset 0", "auto.offset.reset=latest");
-        shows(past().write("1", "2", "3").takeOver("a", 1, -1).fetch("a", 0, 1).fetch("a", 2, 3), "ALLOWED skipped-records", "never got offset 1", "later offset");
+        shows(
+                past().write("1").takeOver("a", 1, -1).fetch("a", 1, 1),
+                "ALLOWED skipped-records",
+                "never got offset 0",
+                "auto.offset.reset=latest");
+        shows(
+                past().write("1", "2", "3")
+                        .takeOver("a", 1, -1)
+                        .fetch("a", 0, 1)
+                        .fetch("a", 2, 3),
+                "ALLOWED skipped-records",
+                "never got offset 1",
+                "later offset");
         showsNothing(past().write("1").takeOver("a", 1, -1).fetch("a", 0, 1));
         showsNothing(past().write("1").takeOver("a", 1, 1).fetch("a", 1, 1));
         showsNothing(past().takeOver("a", 1, -1).fetch("a", 0, 0).write("1"));
@@ -146,13 +199,27 @@ class DeliveryCheckTest {
 
     @Test
     void lostCommit() {
-        shows(past().commit("a", 1).commit("a", 2).readOffset("b", 1), "BROKEN lost-commit", "committed offset 1", "a had committed offset 2");
-        shows(past().at("broker-2").commit("a", 1).commit("a", 2).at("broker-1").readOffset("b", 1), "ALLOWED lost-commit");
-        shows(past().commit("a", 1).commit("a", 2).electCoordinatorUncleanly().readOffset("b", 1), "ALLOWED lost-commit");
+        shows(
+                past().commit("a", 1).commit("a", 2).readOffset("b", 1),
+                "BROKEN lost-commit",
+                "committed offset 1",
+                "a had committed offset 2");
+        shows(
+                past().at("broker-2")
+                        .commit("a", 1)
+                        .commit("a", 2)
+                        .at("broker-1")
+                        .readOffset("b", 1),
+                "ALLOWED lost-commit");
+        shows(
+                past().commit("a", 1).commit("a", 2).electCoordinatorUncleanly().readOffset("b", 1),
+                "ALLOWED lost-commit");
         showsNothing(past().commit("a", 1).commit("a", 2).readOffset("b", 2));
         showsNothing(past().commit("a", 1).commit("a", 2).readOffset("b", OffsetRead.NONE));
         Past late = past();
-        showsNothing(late.add(new Committed(late.unanswered("a"), Past.GROUP, ORDERS, 1, ProducerEpoch.NONE)).commit("a", 2).readOffset("b", 1));
+        showsNothing(late.add(new Committed(late.unanswered("a"), Past.GROUP, ORDERS, 1, ProducerEpoch.NONE))
+                .commit("a", 2)
+                .readOffset("b", 1));
     }
 
     private static Past withOffsetInTransaction(Past past) {
@@ -161,10 +228,19 @@ class DeliveryCheckTest {
 
     @Test
     void abortedCommit() {
-        shows(withOffsetInTransaction(past().readOffset("a", 0)).endTransaction(false).readOffset("a", 5), "BROKEN aborted-commit");
-        showsNothing(withOffsetInTransaction(past().readOffset("a", 0)).endTransaction(true).readOffset("a", 5));
-        showsNothing(withOffsetInTransaction(past().readOffset("a", 0)).endTransaction(false).readOffset("a", 0));
-        showsNothing(withOffsetInTransaction(past()).endTransaction(false).readOffset("a", 5)); // from before the history
+        shows(
+                withOffsetInTransaction(past().readOffset("a", 0))
+                        .endTransaction(false)
+                        .readOffset("a", 5),
+                "BROKEN aborted-commit");
+        showsNothing(withOffsetInTransaction(past().readOffset("a", 0))
+                .endTransaction(true)
+                .readOffset("a", 5));
+        showsNothing(withOffsetInTransaction(past().readOffset("a", 0))
+                .endTransaction(false)
+                .readOffset("a", 0));
+        showsNothing(
+                withOffsetInTransaction(past()).endTransaction(false).readOffset("a", 5)); // from before the history
     }
 
     @Test
@@ -175,7 +251,10 @@ class DeliveryCheckTest {
 
     @Test
     void twoOwnersInAClassicGroup() {
-        shows(past().assign("a", 1, ORDERS).assign("b", 1, ORDERS), "ALLOWED two-owners", "to a and to b in generation 1");
+        shows(
+                past().assign("a", 1, ORDERS).assign("b", 1, ORDERS),
+                "ALLOWED two-owners",
+                "to a and to b in generation 1");
         showsNothing(past().assign("a", 1, ORDERS).assign("b", 2, ORDERS));
     }
 
@@ -193,7 +272,11 @@ class DeliveryCheckTest {
 
     @Test
     void twoOwnersWithTheConsumerProtocol() {
-        shows(heartbeatOfA(give(ownedByA(), "b"), ErrorCode.NONE), "BROKEN two-owners", "gave orders-0 to b", "a had not released it");
+        shows(
+                heartbeatOfA(give(ownedByA(), "b"), ErrorCode.NONE),
+                "BROKEN two-owners",
+                "gave orders-0 to b",
+                "a had not released it");
         showsNothing(heartbeatOfA(give(heartbeatOfA(ownedByA(), ErrorCode.NONE), "b"), ErrorCode.NONE));
         showsNothing(heartbeatOfA(give(ownedByA(), "b"), ErrorCode.UNKNOWN_MEMBER_ID, ORDERS));
         showsNothing(heartbeatOfA(give(ownedByA().at("broker-2"), "b").at("broker-1"), ErrorCode.NONE, ORDERS));
@@ -207,45 +290,82 @@ class DeliveryCheckTest {
 
     @Test
     void redeliveredRecords() {
-        shows(fetchedByA().leave("a").takeOver("b", 2, -1).fetch("b", 0, 2), "ALLOWED redelivered-records", "offsets 0 to 1 of orders-0 twice", "(too slow)");
+        shows(
+                fetchedByA().leave("a").takeOver("b", 2, -1).fetch("b", 0, 2),
+                "ALLOWED redelivered-records",
+                "offsets 0 to 1 of orders-0 twice",
+                "(too slow)");
         showsNothing(fetchedByA().commit("a", 2).takeOver("b", 2, 2).fetch("b", 2, 2));
         showsNothing(fetchedByA().fetch("of another group", 0, 2));
     }
 
     @Test
     void leftAfterCommit() {
-        shows(fetchedByA().commit("a", 2).leave("a").takeOver("b", 2, 2), "ALLOWED left-after-commit", "a committed offset 2");
+        shows(
+                fetchedByA().commit("a", 2).leave("a").takeOver("b", 2, 2),
+                "ALLOWED left-after-commit",
+                "a committed offset 2");
         showsNothing(fetchedByA().commit("a", 1).leave("a").takeOver("b", 2, 1));
     }
 
     @Test
     void repeatedRecord() {
         Past past = past().write("a bill");
-        shows(past.append(past.ok("zombie"), -1, batch("a bill")), "ALLOWED repeated-record", "shop", "zombie", "transactional.id");
+        shows(
+                past.append(past.ok("zombie"), -1, batch("a bill")),
+                "ALLOWED repeated-record",
+                "shop",
+                "zombie",
+                "transactional.id");
         Past other = past().write("a bill");
         showsNothing(other.append(other.ok("zombie"), -1, batch("another bill")));
     }
 
     @Test
     void repeatedRebalance() {
-        shows(past().assign("a", 1).assign("old", 1).leave("old").assign("a", 2).assign("a", 3).assign("new", 3), "ALLOWED repeated-rebalance", "old left", "new joined");
-        showsNothing(past().assign("a", 1).assign("old", 1).leave("old").assign("a", 2).assign("new", 2));
+        shows(
+                past().assign("a", 1)
+                        .assign("old", 1)
+                        .leave("old")
+                        .assign("a", 2)
+                        .assign("a", 3)
+                        .assign("new", 3),
+                "ALLOWED repeated-rebalance",
+                "old left",
+                "new joined");
+        showsNothing(past().assign("a", 1)
+                .assign("old", 1)
+                .leave("old")
+                .assign("a", 2)
+                .assign("new", 2));
     }
 
     @Test
     void aFindingComesWithTheEventsOfItsPartitionAndOfTheTest() {
         JournalEntry kill = new JournalEntry(1, 10, "broker-1", "kill", "", true);
-        JournalEntry election = new JournalEntry(2, 11, "broker-2", "leader-elected", "topicPartition=orders-0 leader=2");
-        JournalEntry ofAnother = new JournalEntry(3, 11, "broker-2", "leader-elected", "topicPartition=orders-01 leader=2");
+        JournalEntry election =
+                new JournalEntry(2, 11, "broker-2", "leader-elected", "topicPartition=orders-0 leader=2");
+        JournalEntry ofAnother =
+                new JournalEntry(3, 11, "broker-2", "leader-elected", "topicPartition=orders-01 leader=2");
 
-        assertThat(writtenWith(1).elect(0).findings(kill, election, ofAnother).get(0).causes()).containsExactly(kill, election);
+        assertThat(writtenWith(1)
+                        .elect(0)
+                        .findings(kill, election, ofAnother)
+                        .get(0)
+                        .causes())
+                .containsExactly(kill, election);
     }
 
     @Test
     void aFindingHasAtMostTenCauses() {
-        JournalEntry[] journal = IntStream.range(0, 50).mapToObj(i -> new JournalEntry(i, i / 5, "cluster", "fault", "", true)).toArray(JournalEntry[]::new);
+        JournalEntry[] journal = IntStream.range(0, 50)
+                .mapToObj(i -> new JournalEntry(i, i / 5, "cluster", "fault", "", true))
+                .toArray(JournalEntry[]::new);
 
-        assertThat(writtenWith(1).elect(0).findings(journal).get(0).causes()).extracting(JournalEntry::sequence).hasSize(10).contains(19L, 20L);
+        assertThat(writtenWith(1).elect(0).findings(journal).get(0).causes())
+                .extracting(JournalEntry::sequence)
+                .hasSize(10)
+                .contains(19L, 20L);
     }
 
     @Test

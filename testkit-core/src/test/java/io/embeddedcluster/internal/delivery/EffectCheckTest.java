@@ -6,6 +6,7 @@ import static io.embeddedcluster.internal.engine.kafka.EffectQuestion.Guarantee.
 import static io.embeddedcluster.internal.engine.kafka.EffectQuestion.Guarantee.EXACTLY_ONCE;
 import static io.embeddedcluster.internal.engine.kafka.EffectQuestion.Guarantee.IN_ORDER_PER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
@@ -37,8 +38,9 @@ class EffectCheckTest {
         past.takeOver("b", 2, -1).fetch("b", 0, 1).ship("order-7");
 
         only(past.findings(EXACTLY_ONCE))
-                .isEqualTo("BROKEN doubled-effect: \"order-7\" was shipped twice, at 11 ms and at 19 ms: a fetched at 9 ms, but lost the partition in a"
-                        + " rebalance before it had committed; so b, which got the partition at 13 ms, fetched again at 17 ms");
+                .isEqualTo(
+                        "BROKEN doubled-effect: \"order-7\" was shipped twice, at 11 ms and at 19 ms: a fetched at 9 ms, but lost the partition in a"
+                                + " rebalance before it had committed; so b, which got the partition at 13 ms, fetched again at 17 ms");
         assertThat(past.findings(AT_LEAST_ONCE)).isEmpty();
     }
 
@@ -47,27 +49,40 @@ class EffectCheckTest {
         Past past = orders("1").reconnect().write("1").fetch("a", 0, 2).ship("1");
         assertThat(past.findings(EXACTLY_ONCE)).isEmpty();
 
-        only(past.ship("1").findings(EXACTLY_ONCE)).contains("at offset 0 of orders-0 and at offset 1", "enable.idempotence=false");
+        only(past.ship("1").findings(EXACTLY_ONCE))
+                .contains("at offset 0 of orders-0 and at offset 1", "enable.idempotence=false");
     }
 
     @Test
     void aDoubledEffectOfOneDeliveryIsTheApplicationsOwn() {
-        only(orders("1").fetch("a", 0, 1).ship("1", "1", "1").findings(EXACTLY_ONCE)).contains("shipped 3 times", "the application itself");
+        only(orders("1").fetch("a", 0, 1).ship("1", "1", "1").findings(EXACTLY_ONCE))
+                .contains("shipped 3 times", "the application itself");
     }
 
     @Test
     void aMissingEffectSaysHowFarItsRecordCame() {
-        only(orders("1").findings(AT_LEAST_ONCE)).startsWith("BROKEN missing-effect: \"1\" was never shipped: no consumer has fetched");
-        only(orders("1").takeOver("a", 1, -1).fetch("a", 0, 1).findings(AT_LEAST_ONCE)).contains("still at work");
-        only(orders("1").takeOver("a", 1, -1).fetch("a", 0, 1).commit("a", 1).findings(EXACTLY_ONCE)).contains("committed offset 1", "never gets it again");
-        only(orders("1").takeOver("a", 1, -1).fetch("a", 1, 1).findings(EXACTLY_ONCE)).contains("auto.offset.reset=latest");
+        only(orders("1").findings(AT_LEAST_ONCE))
+                .startsWith("BROKEN missing-effect: \"1\" was never shipped: no consumer has fetched");
+        only(orders("1").takeOver("a", 1, -1).fetch("a", 0, 1).findings(AT_LEAST_ONCE))
+                .contains("still at work");
+        only(orders("1").takeOver("a", 1, -1).fetch("a", 0, 1).commit("a", 1).findings(EXACTLY_ONCE))
+                .contains("committed offset 1", "never gets it again");
+        only(orders("1").takeOver("a", 1, -1).fetch("a", 1, 1).findings(EXACTLY_ONCE))
+                .contains("auto.offset.reset=latest");
         assertThat(orders("1").findings(IN_ORDER_PER_KEY)).isEmpty();
     }
 
     @Test
     void anAcknowledgedRecordNeedsItsEffectEvenIfItIsLost() {
-        only(orders("1").electUncleanly(0).findings(AT_LEAST_ONCE)).startsWith("BROKEN missing-effect").contains("unclean election");
-        assertThat(orders("1").electUncleanly(0).write(batch("1").logAppendTime().add(5, "key", null)).ship("1").findings(AT_LEAST_ONCE)).isEmpty();
+        only(orders("1").electUncleanly(0).findings(AT_LEAST_ONCE))
+                .startsWith("BROKEN missing-effect")
+                .contains("unclean election");
+        assertThat(orders("1")
+                        .electUncleanly(0)
+                        .write(batch("1").logAppendTime().add(5, "key", null))
+                        .ship("1")
+                        .findings(AT_LEAST_ONCE))
+                .isEmpty();
         assertThat(new Past().refuse(batch("1")).findings(AT_LEAST_ONCE)).isEmpty();
     }
 
@@ -77,38 +92,60 @@ class EffectCheckTest {
 
     @Test
     void anAbortedRecordMustHaveNoEffect() {
-        only(aborted().fetch("a", 0, 2).ship("1").findings(AT_LEAST_ONCE)).startsWith("BROKEN aborted-effect").contains("consumer a", "read_uncommitted");
+        only(aborted().fetch("a", 0, 2).ship("1").findings(AT_LEAST_ONCE))
+                .startsWith("BROKEN aborted-effect")
+                .contains("consumer a", "read_uncommitted");
         assertThat(aborted().findings(EXACTLY_ONCE)).isEmpty();
-        assertThat(aborted().write(idempotent("1", 1).transactional()).marker(true).ship("1").findings(EXACTLY_ONCE)).isEmpty();
+        assertThat(aborted()
+                        .write(idempotent("1", 1).transactional())
+                        .marker(true)
+                        .ship("1")
+                        .findings(EXACTLY_ONCE))
+                .isEmpty();
     }
 
     private static Past keyed(String firstKey, String secondKey) {
-        return new Past().write(new RecordBatchBuilder().add(0, firstKey, "placed").add(0, secondKey, "paid")).fetch("a", 0, 2);
+        return new Past()
+                .write(new RecordBatchBuilder().add(0, firstKey, "placed").add(0, secondKey, "paid"))
+                .fetch("a", 0, 2);
     }
 
     @Test
     void effectsOfOneKeyKeepTheirOrder() {
-        only(keyed("ann", "ann").ship("paid", "placed").findings(IN_ORDER_PER_KEY)).startsWith("BROKEN reordered-effect").contains("the application has changed it");
-        assertThat(keyed("ann", "bob").ship("paid", "placed").findings(IN_ORDER_PER_KEY)).isEmpty();
-        assertThat(keyed("ann", "ann").ship("placed", "paid", "placed").findings(IN_ORDER_PER_KEY)).isEmpty();
+        only(keyed("ann", "ann").ship("paid", "placed").findings(IN_ORDER_PER_KEY))
+                .startsWith("BROKEN reordered-effect")
+                .contains("the application has changed it");
+        assertThat(keyed("ann", "bob").ship("paid", "placed").findings(IN_ORDER_PER_KEY))
+                .isEmpty();
+        assertThat(keyed("ann", "ann").ship("placed", "paid", "placed").findings(IN_ORDER_PER_KEY))
+                .isEmpty();
     }
 
     @Test
     void effectsMayNameKeys() {
-        assertThat(keyed("ann", "bob").ship("ann", "bob").findings(EXACTLY_ONCE)).isEmpty();
+        assertThat(keyed("ann", "bob").ship("ann", "bob").findings(EXACTLY_ONCE))
+                .isEmpty();
         only(keyed("ann", "bob").ship("ann").findings(EXACTLY_ONCE)).contains("\"bob\" was never shipped");
     }
 
     @Test
     void anEffectWithoutARecordMakesTheResultUnknown() {
-        only(orders("order 1").ship("1").findings(EXACTLY_ONCE)).startsWith("UNKNOWN unmatched-effect").contains("a name such as \"order 1\"");
-        only(orders("1").ship("1").deleteBefore(1).findings(EXACTLY_ONCE)).startsWith("UNKNOWN").contains("retention");
-        only(new Past().write(idempotent("1", 0).transactional()).ship("1").findings(EXACTLY_ONCE)).startsWith("UNKNOWN").contains("still open");
+        only(orders("order 1").ship("1").findings(EXACTLY_ONCE))
+                .startsWith("UNKNOWN unmatched-effect")
+                .contains("a name such as \"order 1\"");
+        only(orders("1").ship("1").deleteBefore(1).findings(EXACTLY_ONCE))
+                .startsWith("UNKNOWN")
+                .contains("retention");
+        only(new Past().write(idempotent("1", 0).transactional()).ship("1").findings(EXACTLY_ONCE))
+                .startsWith("UNKNOWN")
+                .contains("still open");
     }
 
     @Test
     void aNameOfSeveralKeysHasNoOrder() {
-        Past past = new Past().write(new RecordBatchBuilder().add(0, "ann", "paid").add(0, "bob", "paid")).ship("paid", "paid");
+        Past past = new Past()
+                .write(new RecordBatchBuilder().add(0, "ann", "paid").add(0, "bob", "paid"))
+                .ship("paid", "paid");
 
         only(past.findings(IN_ORDER_PER_KEY)).startsWith("UNKNOWN").contains("several keys");
     }
@@ -118,7 +155,11 @@ class EffectCheckTest {
         String large = "ü".repeat(100_000);
 
         assertThat(orders(large + 1).ship(large + 1).findings(EXACTLY_ONCE)).isEmpty();
-        only(orders(large + 1, large + 2).ship(large + 1).findings(EXACTLY_ONCE)).startsWith("BROKEN missing-effect").hasSizeLessThan(300);
-        only(orders(large).electUncleanly(0).findings(EXACTLY_ONCE)).startsWith("UNKNOWN").contains("has not kept the contents");
+        only(orders(large + 1, large + 2).ship(large + 1).findings(EXACTLY_ONCE))
+                .startsWith("BROKEN missing-effect")
+                .hasSizeLessThan(300);
+        only(orders(large).electUncleanly(0).findings(EXACTLY_ONCE))
+                .startsWith("UNKNOWN")
+                .contains("has not kept the contents");
     }
 }

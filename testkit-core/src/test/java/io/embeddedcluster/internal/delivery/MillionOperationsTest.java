@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.operation.OffsetRead;
@@ -24,7 +25,11 @@ class MillionOperationsTest {
     void aMillionOperationsFitIntoTheHeap(@TempDir Path directory) throws Exception {
         Path output = directory.resolve("output");
         Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m", "-cp", System.getProperty("java.class.path"), getClass().getName())
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx512m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        getClass().getName())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -41,7 +46,10 @@ class MillionOperationsTest {
     public static void main(String[] arguments) {
         Past past = new Past().takeOver("a", 1, OffsetRead.NONE);
         for (int i = 0; i < ORDERS; i++) {
-            past.write(Past.idempotent("order " + i, i)).fetch("a", i, i + 1).ship("order " + i).commit("a", i + 1);
+            past.write(Past.idempotent("order " + i, i))
+                    .fetch("a", i, i + 1)
+                    .ship("order " + i)
+                    .commit("a", i + 1);
         }
         past.write(Past.idempotent("the lost order", ORDERS)).elect(ORDERS);
         print("delivery", past::findings);
@@ -52,6 +60,7 @@ class MillionOperationsTest {
     private static void print(String what, Supplier<List<Finding>> check) {
         long begin = System.nanoTime();
         List<String> names = check.get().stream().map(Finding::name).toList();
-        System.out.println(what + ": " + names + " in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin) + " ms");
+        System.out.println(
+                what + ": " + names + " in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin) + " ms");
     }
 }

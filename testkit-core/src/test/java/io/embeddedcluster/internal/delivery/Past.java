@@ -114,7 +114,13 @@ final class Past {
     }
 
     Past refuse(RecordBatchBuilder batch) {
-        return add(new Produced(call("shop", ErrorCode.NOT_LEADER_OR_FOLLOWER), ORDERS, SentBatch.of(batch.build()), Produced.ACKS_ALL, Produced.NOT_APPENDED, -1));
+        return add(new Produced(
+                call("shop", ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                ORDERS,
+                SentBatch.of(batch.build()),
+                Produced.ACKS_ALL,
+                Produced.NOT_APPENDED,
+                -1));
     }
 
     /** The next leader has the log only up to this offset. */
@@ -141,7 +147,10 @@ final class Past {
     }
 
     Past marker(boolean isCommit) {
-        log.add(new TransactionMarker(isCommit, 0).batch(PRODUCER.id(), PRODUCER.epoch(), 0).sent().placedAt(end(), leaderEpoch));
+        log.add(new TransactionMarker(isCommit, 0)
+                .batch(PRODUCER.id(), PRODUCER.epoch(), 0)
+                .sent()
+                .placedAt(end(), leaderEpoch));
         return this;
     }
 
@@ -188,7 +197,10 @@ final class Past {
     }
 
     private Evidence evidence() {
-        return new Evidence(recording.operations(), List.of(new LeaderLog(ORDERS, log, end(), releasedEnd, uncleanEpochs)), mayCoordinatorsHaveLost);
+        return new Evidence(
+                recording.operations(),
+                List.of(new LeaderLog(ORDERS, log, end(), releasedEnd, uncleanEpochs)),
+                mayCoordinatorsHaveLost);
     }
 
     List<Finding> findings(JournalEntry... journal) {
@@ -196,12 +208,18 @@ final class Past {
     }
 
     List<Finding> findings(EffectQuestion.Guarantee guarantee) {
-        return EffectCheck.of(new EffectQuestion("shipped", List.of(ORDERS.topic()), guarantee, Optional.empty()), evidence(), List.of(), nowMicros);
+        return EffectCheck.of(
+                new EffectQuestion("shipped", List.of(ORDERS.topic()), guarantee, Optional.empty()),
+                evidence(),
+                List.of(),
+                nowMicros);
     }
 
     /** {@return each finding as its status, its name and its story} */
     static List<String> lines(List<Finding> findings) {
-        return findings.stream().map(finding -> finding.status() + " " + finding).toList();
+        return findings.stream()
+                .map(finding -> finding.status() + " " + finding)
+                .toList();
     }
 
     void close() {

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -38,12 +39,23 @@ class RandomHistoriesTest {
             List<Long> times = new ArrayList<>(LongStream.range(0, 10).boxed().toList());
             Collections.shuffle(times, random);
             List<Committed> commits = IntStream.range(0, 4)
-                    .mapToObj(i -> new Committed(call(times, i, random.nextInt(5) > 0), Past.GROUP, Past.ORDERS, random.nextInt(3), ProducerEpoch.NONE))
+                    .mapToObj(i -> new Committed(
+                            call(times, i, random.nextInt(5) > 0),
+                            Past.GROUP,
+                            Past.ORDERS,
+                            random.nextInt(3),
+                            ProducerEpoch.NONE))
                     .toList();
             Call call = call(times, 4, true);
-            List<Committed> begun = commits.stream().filter(commit -> commit.call().beginMicros() < call.endMicros()).toList();
+            List<Committed> begun = commits.stream()
+                    .filter(commit -> commit.call().beginMicros() < call.endMicros())
+                    .toList();
             if (!begun.isEmpty()) { // another offset may come from before the history
-                OffsetRead read = new OffsetRead(call, Past.GROUP, Past.ORDERS, begun.get(random.nextInt(begun.size())).offset());
+                OffsetRead read = new OffsetRead(
+                        call,
+                        Past.GROUP,
+                        Past.ORDERS,
+                        begun.get(random.nextInt(begun.size())).offset());
                 Past past = new Past().add(read);
                 commits.forEach(past::add);
                 boolean isValid = hasOrder(commits, read, OffsetRead.NONE);
@@ -67,12 +79,15 @@ class RandomHistoriesTest {
             return true;
         }
         return waiting.stream()
-                .filter(next -> mayBeNext(next.call(), waiting) && next.call().beginMicros() < read.call().endMicros())
-                .anyMatch(next -> hasOrder(waiting.stream().filter(other -> !other.equals(next)).toList(), read, next.offset()));
+                .filter(next -> mayBeNext(next.call(), waiting)
+                        && next.call().beginMicros() < read.call().endMicros())
+                .anyMatch(next -> hasOrder(
+                        waiting.stream().filter(other -> !other.equals(next)).toList(), read, next.offset()));
     }
 
     private static boolean mayBeNext(Call call, List<Committed> waiting) {
-        return waiting.stream().noneMatch(other -> other.call().isAnswered() && other.call().endMicros() < call.beginMicros());
+        return waiting.stream()
+                .noneMatch(other -> other.call().isAnswered() && other.call().endMicros() < call.beginMicros());
     }
 
     private record Order(String key, String value, boolean isAborted) {}
@@ -82,21 +97,34 @@ class RandomHistoriesTest {
         Set<List<Boolean>> results = new HashSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            List<Order> orders = IntStream.range(0, 3).mapToObj(i -> new Order("key " + random.nextInt(2), "order " + i, random.nextInt(6) == 0)).toList();
-            List<Order> shipped = Stream.generate(() -> orders.get(random.nextInt(orders.size()))).limit(random.nextInt(5)).toList();
+            List<Order> orders = IntStream.range(0, 3)
+                    .mapToObj(i -> new Order("key " + random.nextInt(2), "order " + i, random.nextInt(6) == 0))
+                    .toList();
+            List<Order> shipped = Stream.generate(() -> orders.get(random.nextInt(orders.size())))
+                    .limit(random.nextInt(5))
+                    .toList();
             Past past = new Past();
             for (Order order : orders) {
-                past.write(new RecordBatchBuilder().add(0, order.key(), order.value()).producer(Past.PRODUCER.id(), Past.PRODUCER.epoch(), orders.indexOf(order)).transactional())
+                past.write(new RecordBatchBuilder()
+                                .add(0, order.key(), order.value())
+                                .producer(Past.PRODUCER.id(), Past.PRODUCER.epoch(), orders.indexOf(order))
+                                .transactional())
                         .marker(!order.isAborted());
             }
             shipped.forEach(order -> past.ship(order.value()));
 
             boolean noneAborted = shipped.stream().noneMatch(Order::isAborted);
-            boolean atLeastOnce = noneAborted && orders.stream().allMatch(order -> order.isAborted() || shipped.contains(order));
+            boolean atLeastOnce =
+                    noneAborted && orders.stream().allMatch(order -> order.isAborted() || shipped.contains(order));
             boolean once = atLeastOnce && Set.copyOf(shipped).size() == shipped.size();
-            boolean inOrder = noneAborted && shipped.stream().allMatch(one -> shipped.stream()
-                    .allMatch(other -> !one.key().equals(other.key()) || (orders.indexOf(one) < orders.indexOf(other)) == (shipped.indexOf(one) < shipped.indexOf(other))));
-            assertThat(Stream.of(EffectQuestion.Guarantee.values()).map(guarantee -> past.findings(guarantee).isEmpty()))
+            boolean inOrder = noneAborted
+                    && shipped.stream()
+                            .allMatch(one -> shipped.stream()
+                                    .allMatch(other -> !one.key().equals(other.key())
+                                            || (orders.indexOf(one) < orders.indexOf(other))
+                                                    == (shipped.indexOf(one) < shipped.indexOf(other))));
+            assertThat(Stream.of(EffectQuestion.Guarantee.values())
+                            .map(guarantee -> past.findings(guarantee).isEmpty()))
                     .as("seed " + seed)
                     .containsExactly(once, atLeastOnce, inOrder);
             results.add(List.of(once, atLeastOnce, inOrder));

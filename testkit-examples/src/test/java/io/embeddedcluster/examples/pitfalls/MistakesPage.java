@@ -29,7 +29,8 @@ class MistakesPage implements InvocationInterceptor {
     private static final Pattern OUTPUT_AND_TEST =
             Pattern.compile("```text\n(.*?)```.*?/pitfalls/(\\w+)\\.java\\)", Pattern.DOTALL);
 
-    private static final Pattern CAUSE_AND_TEST = Pattern.compile("\n> ([^\n]*)\n.*?/pitfalls/(\\w+)\\.java\\)", Pattern.DOTALL);
+    private static final Pattern CAUSE_AND_TEST =
+            Pattern.compile("\n> ([^\n]*)\n.*?/pitfalls/(\\w+)\\.java\\)", Pattern.DOTALL);
     private static final int JOURNAL_LINES = 50;
 
     /** {@return the outputs on the page, by the simple name of the test class} */

@@ -9,7 +9,9 @@ class MistakesPageTest {
 
     @Test
     void eachOutputIsThatOfATest() throws IOException, ClassNotFoundException {
-        assertThat(MistakesPage.outputs()).hasSize(10).containsOnlyKeys(MistakesPage.causes().keySet());
+        assertThat(MistakesPage.outputs())
+                .hasSize(10)
+                .containsOnlyKeys(MistakesPage.causes().keySet());
         for (String test : MistakesPage.outputs().keySet()) {
             assertThat(Class.forName(getClass().getPackageName() + "." + test).getDeclaredMethods())
                     .as(test)

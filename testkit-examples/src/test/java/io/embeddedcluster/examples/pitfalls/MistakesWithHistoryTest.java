@@ -1,6 +1,7 @@
 package io.embeddedcluster.examples.pitfalls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -39,11 +40,16 @@ class MistakesWithHistoryTest {
                 .execute()
                 .testEvents()
                 .failed()
-                .map(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().orElseThrow())
+                .map(event -> event.getRequiredPayload(TestExecutionResult.class)
+                        .getThrowable()
+                        .orElseThrow())
                 .toList();
 
         assertThat(failures).hasSize(1);
-        assertThat(String.valueOf(failures.get(0).getMessage()).lines().limit(FIRST_LINES).collect(Collectors.joining("\n")))
+        assertThat(String.valueOf(failures.get(0).getMessage())
+                        .lines()
+                        .limit(FIRST_LINES)
+                        .collect(Collectors.joining("\n")))
                 .containsSubsequence(MistakesPage.parts(cause.getValue()));
     }
 }

@@ -1,12 +1,12 @@
 package io.embeddedcluster.junit5.internal;
 
-import io.embeddedcluster.history.History;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
@@ -38,7 +38,8 @@ import org.opentest4j.TestAbortedException;
  * @param engine the name of the engine
  * @param settings the settings of the engine
  */
-public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, boolean hasHistory, String engine, Map<String, String> settings)
+public record KafkaClusterSpec(
+        ClusterPlan plan, List<TopicSpec> topics, boolean hasHistory, String engine, Map<String, String> settings)
         implements ClusterSpec<KafkaHandle> {
 
     private static final String BROKERS = "brokers";

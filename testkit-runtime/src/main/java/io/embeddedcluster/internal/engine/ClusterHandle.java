@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.engine;
 
-import java.util.Optional;
-import io.embeddedcluster.history.History;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A running cluster of any system, as the JUnit extension and the stand-alone program use it.

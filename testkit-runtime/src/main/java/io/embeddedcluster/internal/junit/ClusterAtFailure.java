@@ -50,7 +50,11 @@ public final class ClusterAtFailure extends Exception {
     }
 
     private static <C extends ClusterHandle> Throwable attachTo(
-            Throwable failure, ClusterSystem<?, C> system, C cluster, Optional<ExtensionContext> test, long sinceMicros) {
+            Throwable failure,
+            ClusterSystem<?, C> system,
+            C cluster,
+            Optional<ExtensionContext> test,
+            long sinceMicros) {
         Optional<ClusterAtFailure> earlier = Arrays.stream(failure.getSuppressed())
                 .filter(ClusterAtFailure.class::isInstance)
                 .map(ClusterAtFailure.class::cast)
@@ -69,7 +73,9 @@ public final class ClusterAtFailure extends Exception {
             test.ifPresent(context -> report.addContext(failure, system, cluster, context));
             report.options.put(seed, Long.toString(cluster.seed()));
             report.options.putAll(system.parameters().systemProperties());
-            Throwable thrown = earlier.isPresent() || test.isEmpty() || system.keepsFailure(test.get()) ? failure : history.leading(failure);
+            Throwable thrown = earlier.isPresent() || test.isEmpty() || system.keepsFailure(test.get())
+                    ? failure
+                    : history.leading(failure);
             if (earlier.isEmpty()) {
                 thrown.addSuppressed(report);
             }

@@ -98,7 +98,8 @@ abstract class FailureReports
         Long sinceMicros = ClusterDeclaration.store(system, context).get(History.class, Long.class);
         return ClusterDeclaration.find(system, context)
                 .flatMap(ClusterDeclaration::runningCluster)
-                .map(cluster -> ClusterAtFailure.attachTo(failure, system, cluster, context, sinceMicros == null ? 0 : sinceMicros))
+                .map(cluster -> ClusterAtFailure.attachTo(
+                        failure, system, cluster, context, sinceMicros == null ? 0 : sinceMicros))
                 .orElse(failure);
     }
 }

@@ -55,11 +55,15 @@ final class HistoryAtFailure {
         if (lead.isEmpty() || failure instanceof CheckFailedError) {
             return failure;
         }
-        String message = lead + (failure instanceof AssertionError ? String.valueOf(failure.getMessage()).strip() : failure.toString());
+        String message = lead
+                + (failure instanceof AssertionError
+                        ? String.valueOf(failure.getMessage()).strip()
+                        : failure.toString());
         // An IDE shows the difference between the two values.
-        AssertionFailedError led = failure instanceof AssertionFailedError own && own.isExpectedDefined() && own.isActualDefined()
-                ? new AssertionFailedError(message, own.getExpected(), own.getActual(), failure)
-                : new AssertionFailedError(message, failure);
+        AssertionFailedError led =
+                failure instanceof AssertionFailedError own && own.isExpectedDefined() && own.isActualDefined()
+                        ? new AssertionFailedError(message, own.getExpected(), own.getActual(), failure)
+                        : new AssertionFailedError(message, failure);
         led.setStackTrace(failure.getStackTrace());
         return led;
     }

@@ -101,12 +101,20 @@ final class BrokerHistory implements KafkaHistory {
 
     /** {@return the findings without those of effects} */
     List<Finding> findingsOfClients() {
-        return running.brokers().isEmpty() ? List.of() : check(topic -> !TopicName.isInternal(topic), evidence -> DeliveryCheck.of(evidence, running.live().journal().entries()));
+        return running.brokers().isEmpty()
+                ? List.of()
+                : check(
+                        topic -> !TopicName.isInternal(topic),
+                        evidence -> DeliveryCheck.of(
+                                evidence, running.live().journal().entries()));
     }
 
     @Override
     public List<Finding> check(EffectQuestion question) {
-        List<Finding> findings = check(question.topics()::contains, evidence -> EffectCheck.of(question, evidence, running.live().journal().entries(), nowMicros()));
+        List<Finding> findings = check(
+                question.topics()::contains,
+                evidence -> EffectCheck.of(
+                        question, evidence, running.live().journal().entries(), nowMicros()));
         latestOfEffects.put(question.list(), findings);
         return findings;
     }
@@ -132,13 +140,15 @@ final class BrokerHistory implements KafkaHistory {
     }
 
     private Evidence evidence(List<KafkaOperation> operations, Predicate<String> topics) {
-        MetadataImage image = running.image().orElseThrow(() -> new EngineException("no broker answers; start or resume one before the check"));
+        MetadataImage image = running.image()
+                .orElseThrow(() -> new EngineException("no broker answers; start or resume one before the check"));
         List<LeaderLog> logs = new ArrayList<>();
         boolean mayCoordinatorsHaveLost = false;
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {
                 PartitionId id = new PartitionId(topic.name(), topic.topicId(), partition.partition());
-                mayCoordinatorsHaveLost |= TopicName.isInternal(topic.name()) && !uncleanEpochs(id).isEmpty();
+                mayCoordinatorsHaveLost |=
+                        TopicName.isInternal(topic.name()) && !uncleanEpochs(id).isEmpty();
                 if (topics.test(topic.name())) {
                     log(id, partition.leader()).ifPresent(logs::add);
                 }
@@ -151,17 +161,25 @@ final class BrokerHistory implements KafkaHistory {
     private Optional<LeaderLog> log(PartitionId id, int leader) {
         Optional<BrokerLogs.LogPart> whole = Optional.of(leader)
                 .filter(broker -> broker != PartitionImage.NO_LEADER)
-                .flatMap(broker -> new BrokerLogs(running).wholeLeaderLog(broker, new TopicPartition(id.topic(), id.partition())));
+                .flatMap(broker ->
+                        new BrokerLogs(running).wholeLeaderLog(broker, new TopicPartition(id.topic(), id.partition())));
         String topicId = id.topicId().toString();
         if (running.ledger().isDeletionAsked(topicId)) {
             return Optional.empty();
         }
-        BrokerLogs.LogPart log = whole.orElseThrow(() -> new EngineException(id + " has no running leader; wait for one before the check"));
+        BrokerLogs.LogPart log = whole.orElseThrow(
+                () -> new EngineException(id + " has no running leader; wait for one before the check"));
         if (!log.content().damage().isEmpty()) {
-            throw new EngineException("the log of " + id + " has " + log.content().damage().get(0));
+            throw new EngineException(
+                    "the log of " + id + " has " + log.content().damage().get(0));
         }
         ReleasedRecords released = running.ledger().released(topicId, id.partition());
-        return Optional.of(new LeaderLog(id, log.content().batches(), log.end(), Math.max(released.deletedBefore(), released.compactedBefore()), uncleanEpochs(id)));
+        return Optional.of(new LeaderLog(
+                id,
+                log.content().batches(),
+                log.end(),
+                Math.max(released.deletedBefore(), released.compactedBefore()),
+                uncleanEpochs(id)));
     }
 
     private SortedSet<Integer> uncleanEpochs(PartitionId id) {

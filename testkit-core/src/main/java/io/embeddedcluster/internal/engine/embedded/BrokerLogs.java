@@ -61,7 +61,8 @@ final class BrokerLogs {
 
     /** {@return all batches of a replica that leads or is about to lead, even if they are not committed; empty as for {@link #leaderLog}} */
     Optional<LogPart> wholeLeaderLog(int broker, TopicPartition partition) {
-        return batches(broker, partition, replica -> Optional.of(new Extent(replica.promisedEnd(), replica.logEndOffset())));
+        return batches(
+                broker, partition, replica -> Optional.of(new Extent(replica.promisedEnd(), replica.logEndOffset())));
     }
 
     private Optional<ReplicaLog> log(

@@ -1,7 +1,5 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
-import io.embeddedcluster.internal.engine.kafka.FindingsResult;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.check.ClusterCheck;
@@ -13,9 +11,11 @@ import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
+import io.embeddedcluster.internal.engine.kafka.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.Groups;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import io.embeddedcluster.internal.engine.kafka.Transactions;

@@ -1,8 +1,5 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.recording.WireRecorder;
-import io.embeddedcluster.internal.recording.Recording;
-import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.check.AcknowledgementLedger;
 import io.embeddedcluster.internal.check.ZxidLedger;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -12,6 +9,7 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
@@ -20,6 +18,8 @@ import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
 import io.embeddedcluster.internal.observer.ClusterObserver;
+import io.embeddedcluster.internal.recording.Recording;
+import io.embeddedcluster.internal.recording.WireRecorder;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
 import io.embeddedcluster.internal.zookeeper.ServerMode;
 import io.embeddedcluster.internal.zookeeper.config.QuorumName;

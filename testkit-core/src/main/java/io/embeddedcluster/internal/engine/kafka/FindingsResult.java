@@ -29,15 +29,24 @@ public final class FindingsResult {
         for (Finding finding : with(Finding.Status.BROKEN, findings).toList()) {
             if (!known.contains(finding.name()) && anomalies.size() < CheckResult.MAX_ANOMALIES) {
                 boolean isFirst = anomalies.size() == result.anomalies().size();
-                anomalies.add(new Anomaly(finding.name(), isFirst ? finding.story() + causes(finding) : finding.story()));
+                anomalies.add(
+                        new Anomaly(finding.name(), isFirst ? finding.story() + causes(finding) : finding.story()));
             }
         }
         Optional<Finding> unknown = with(Finding.Status.UNKNOWN, findings).findFirst();
         if (anomalies.isEmpty() && unknown.isPresent()) {
-            throw new EngineException("the result of the check is unknown: " + unknown.get().story());
+            throw new EngineException(
+                    "the result of the check is unknown: " + unknown.get().story());
         }
-        Set<String> allowed = with(Finding.Status.ALLOWED, findings).map(Finding::name).collect(Collectors.toCollection(LinkedHashSet::new));
-        return new CheckResult(anomalies, result.summary() + (allowed.isEmpty() ? "" : "; the history shows what Kafka allows: " + String.join(", ", allowed)));
+        Set<String> allowed = with(Finding.Status.ALLOWED, findings)
+                .map(Finding::name)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return new CheckResult(
+                anomalies,
+                result.summary()
+                        + (allowed.isEmpty()
+                                ? ""
+                                : "; the history shows what Kafka allows: " + String.join(", ", allowed)));
     }
 
     private static Stream<Finding> with(Finding.Status status, List<Finding> findings) {

@@ -67,7 +67,8 @@ public final class SpillingLog implements AutoCloseable {
         }
         try {
             RandomAccessFile out = file();
-            long position = spilled.isEmpty() ? 0 : spilled.get(spilled.size() - 1).end();
+            long position =
+                    spilled.isEmpty() ? 0 : spilled.get(spilled.size() - 1).end();
             out.seek(position);
             out.write(chunk.array(), 0, chunk.limit());
             spilled.add(new Spilled(position, chunk.limit(), checksum(chunk)));

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.host.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -29,7 +30,8 @@ class SpillingLogTest {
             SpillingLog.Frames earlier = log.frames();
             log.append(frame(FRAMES));
 
-            assertThat(numbers(earlier)).isEqualTo(IntStream.range(0, FRAMES).boxed().toList());
+            assertThat(numbers(earlier))
+                    .isEqualTo(IntStream.range(0, FRAMES).boxed().toList());
             assertThat(numbers(log.frames())).hasSize(FRAMES + 1);
             assertThat(Files.size(file())).isGreaterThan(FRAMES * 1_000L - 2 * MEMORY_BYTES);
         }
