@@ -33,12 +33,13 @@ final class RedisFailover implements Measurement {
         }
     }
 
+    /** A real master begins to send its data after five seconds. Until then, its replica would not take over. */
     private static String replicaOf(String master) throws Exception {
         try (Jedis client = new Jedis(HostAndPort.from(master))) {
             Waiting.until(
-                    "a replica is connected",
+                    "a replica has the data",
                     LIMIT,
-                    () -> client.info("replication").contains("slave0:"));
+                    () -> client.info("replication").contains("state=online"));
             String line = client.info("replication")
                     .lines()
                     .filter(each -> each.startsWith("slave0:"))
