@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.check.ReleasedRecords;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The history that our brokers record, and its checks. Threading: any thread but an event loop. */
@@ -99,36 +99,47 @@ final class BrokerHistory implements KafkaHistory {
         return findings;
     }
 
-    /** {@return the findings without those of effects} */
+    /** {@return the findings without those of effects; a partition that cannot be read does not hide the findings of the others} */
     List<Finding> findingsOfClients() {
-        return running.brokers().isEmpty()
-                ? List.of()
-                : check(
-                        topic -> !TopicName.isInternal(topic),
-                        evidence -> DeliveryCheck.of(
-                                evidence, running.live().journal().entries()));
+        List<Finding> gaps = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>();
+        if (!running.brokers().isEmpty()) {
+            evidence(topic -> !TopicName.isInternal(topic), gaps)
+                    .ifPresent(evidence -> findings.addAll(DeliveryCheck.of(evidence, running.live().journal().entries())));
+        }
+        gaps.stream().limit(CheckResult.MAX_ANOMALIES).forEach(findings::add);
+        return findings;
     }
 
+    /** An effect may belong to any record, so this check needs all partitions. */
     @Override
     public List<Finding> check(EffectQuestion question) {
-        List<Finding> findings = check(
-                question.topics()::contains,
-                evidence -> EffectCheck.of(
-                        question, evidence, running.live().journal().entries(), nowMicros()));
+        List<Finding> gaps = new ArrayList<>();
+        List<Finding> findings = evidence(question.topics()::contains, gaps)
+                .filter(evidence -> gaps.isEmpty())
+                .map(evidence -> EffectCheck.of(question, evidence, running.live().journal().entries(), nowMicros()))
+                .orElseGet(() -> List.of(gaps.get(0)));
         latestOfEffects.put(question.list(), findings);
         return findings;
     }
 
-    /** Reads the operations first. Otherwise a record that is acknowledged in between would look lost. */
-    private List<Finding> check(Predicate<String> topics, Function<Evidence, List<Finding>> check) {
+    /**
+     * Reads the operations first. Otherwise a record that is acknowledged in between would look lost.
+     *
+     * @param gaps receives the reason for each part that cannot be read
+     */
+    private Optional<Evidence> evidence(Predicate<String> topics, List<Finding> gaps) {
         requireOpen();
-        Evidence evidence;
         try {
-            evidence = evidence(operationsOrReason(), topics);
-        } catch (EngineException incomplete) {
-            return List.of(DeliveryCheck.incomplete(String.valueOf(incomplete.getMessage()), nowMicros()));
+            return Optional.of(evidence(operationsOrReason(), topics, gaps));
+        } catch (EngineException reason) {
+            gaps.add(gap(reason));
+            return Optional.empty();
         }
-        return check.apply(evidence);
+    }
+
+    private Finding gap(EngineException reason) {
+        return DeliveryCheck.incomplete(String.valueOf(reason.getMessage()), nowMicros());
     }
 
     private List<KafkaOperation> operationsOrReason() {
@@ -139,7 +150,7 @@ final class BrokerHistory implements KafkaHistory {
         }
     }
 
-    private Evidence evidence(List<KafkaOperation> operations, Predicate<String> topics) {
+    private Evidence evidence(List<KafkaOperation> operations, Predicate<String> topics, List<Finding> gaps) {
         MetadataImage image = running.image()
                 .orElseThrow(() -> new EngineException("no broker answers; start or resume one before the check"));
         List<LeaderLog> logs = new ArrayList<>();
@@ -150,7 +161,11 @@ final class BrokerHistory implements KafkaHistory {
                 mayCoordinatorsHaveLost |=
                         TopicName.isInternal(topic.name()) && !uncleanEpochs(id).isEmpty();
                 if (topics.test(topic.name())) {
-                    log(id, partition.leader()).ifPresent(logs::add);
+                    try {
+                        log(id, partition.leader()).ifPresent(logs::add);
+                    } catch (EngineException reason) {
+                        gaps.add(gap(reason));
+                    }
                 }
             }
         }

@@ -70,7 +70,7 @@ public final class SpillingLog implements AutoCloseable {
             long position =
                     spilled.isEmpty() ? 0 : spilled.get(spilled.size() - 1).end();
             out.seek(position);
-            out.write(chunk.array(), 0, chunk.limit());
+            out.write(chunk.array(), chunk.arrayOffset(), chunk.limit());
             spilled.add(new Spilled(position, chunk.limit(), checksum(chunk)));
         } catch (IOException e) {
             loss = "a file in " + directory + " could not be written: " + e;
