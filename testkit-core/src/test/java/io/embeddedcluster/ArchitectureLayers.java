@@ -46,6 +46,7 @@ final class ArchitectureLayers {
             ".internal.kafka.server",
             ".internal.kafka.login",
             ".internal.kafka.acl",
+            ".internal.kafka.quota",
             ".internal.kafka.controller",
             ".internal.kafka.coordinator.group",
             ".internal.kafka.coordinator.group.assignor",

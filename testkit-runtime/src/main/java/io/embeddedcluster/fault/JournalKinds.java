@@ -27,6 +27,7 @@ final class JournalKinds {
             user-added user-credential-changed
             user-password-changed user-removed weak-producer wipe zk-connection-lost zk-session-expired
             znode-malformed znode-refused
+            client-throttled quota-removed quota-set
             """.strip().split("\\s+")));
 
     private JournalKinds() {}

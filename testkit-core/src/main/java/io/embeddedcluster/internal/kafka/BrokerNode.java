@@ -35,6 +35,8 @@ import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.peer.Peers;
+import io.embeddedcluster.internal.kafka.quota.QuotaAccounts;
+import io.embeddedcluster.internal.kafka.quota.QuotaStore;
 import io.embeddedcluster.internal.kafka.replication.CleanShutdownFile;
 import io.embeddedcluster.internal.kafka.replication.DelayedOperations;
 import io.embeddedcluster.internal.kafka.replication.HostedReplicas;
@@ -100,6 +102,7 @@ public final class BrokerNode {
     private final RequestDispatcher dispatcher;
     private final ScramStore credentials;
     private final @Nullable AclStore acls;
+    private final QuotaStore quotas;
     private final ReceivedMetrics receivedMetrics = new ReceivedMetrics();
     private final RequestMemory requestMemory = new RequestMemory();
     private final IdleConnections idleConnections;
@@ -182,6 +185,8 @@ public final class BrokerNode {
         if (acls != null) {
             dispatcher.requireRights(new Authorizer(host, spec.config(), acls::all));
         }
+        quotas = new QuotaStore(host, tree, this::securityRead);
+        dispatcher.throttleClients(new QuotaAccounts(host, spec.config(), quotas));
         idleConnections =
                 new IdleConnections(host, Duration.ofMillis(spec.config().longValue("connections.max.idle.ms")));
         Supplier<MetadataImage> image = watcher::image;
@@ -190,7 +195,7 @@ public final class BrokerNode {
                 new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
                 new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
                 new TopicHandlers(controller.topicAdmin(), new TopicAlterer(host, tree, watcher), image),
-                new ClientHandlers(host, spec.config(), image, receivedMetrics, credentials, acls),
+                new ClientHandlers(host, spec.config(), image, receivedMetrics, credentials, quotas, acls),
                 new PartitionHandlers(
                         host,
                         nodeId,
@@ -283,6 +288,7 @@ public final class BrokerNode {
         boolean isReady = registrar.isRegistered()
                 && !credentials.isLoading()
                 && (acls == null || acls.isLoaded())
+                && quotas.isLoaded()
                 && image.isAlive(spec.nodeId())
                 && !image.clusterId().isEmpty();
         if (phase == Phase.REGISTERING && isReady) {

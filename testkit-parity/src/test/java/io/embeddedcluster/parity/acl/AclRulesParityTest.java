@@ -15,6 +15,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -279,6 +280,15 @@ class AclRulesParityTest {
             real.catchUp();
             assertThat(compare(ADMIN, ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, describe))
                     .contains("iterations=");
+        }
+    }
+
+    /** Uses the brokers of this class, because a real broker starts slowly. */
+    @Nested
+    class Quotas extends QuotaComparisons {
+
+        Quotas() {
+            super(real, ours);
         }
     }
 

@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.protocol.types.TaggedFields;
 
 /**
- * Writes down the part of a response that rights decide: errors, names, authorized operations and ACLs. A part that is refused for a lack
+ * Writes down the part of a response that rights decide: errors, names, authorized operations, ACLs and quotas. A part that is refused for a lack
  * of rights is written with all its fields. Lists are sorted, unless only the position says what an element is about.
  */
 final class Answers {
@@ -22,7 +22,7 @@ final class Answers {
     private static final Pattern DECIDED =
             Pattern.compile(".*authorized_operations|name|topic|topic_name|topic_id|group_id|key"
                     + "|transactional_id|resource_.*|pattern_type|principal|operation|permission_type|partition_index|num_partitions"
-                    + "|replication_factor|committed_offset|user|mechanism|iterations");
+                    + "|replication_factor|committed_offset|user|mechanism|iterations|entity_.*|value");
 
     /** Lists that depend on the server, and not on rights. The answer shows only whether they are empty. */
     private static final Set<String> OF_THE_SERVER = Set.of("configs", "config_resources", "nodes", "active_producers");

@@ -29,6 +29,7 @@ import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.resource.PatternType;
@@ -67,6 +68,7 @@ final class GuardedServer implements AutoCloseable {
                 "allow.everyone.if.no.acl.found", Boolean.toString(allowsWithoutAcl),
                 "super.users", "User:ANONYMOUS; User:admin", // the real broker does not log in to its controller
                 "offsets.topic.num.partitions", "1",
+                "quota.window.num", "101", // no usage expires during a test
                 "offsets.topic.replication.factor", "1",
                 "transaction.state.log.num.partitions", "1",
                 "transaction.state.log.replication.factor", "1",
@@ -140,6 +142,7 @@ final class GuardedServer implements AutoCloseable {
         Socket socket = connections.get(user);
         if (socket == null) {
             socket = logIn(user);
+            connections.put(user, socket);
         }
         try {
             return exchange(socket, api, (short) version, RequestText.parse(api, fields));
@@ -149,10 +152,10 @@ final class GuardedServer implements AutoCloseable {
         }
     }
 
-    private Socket logIn(String user) throws IOException {
+    /** Opens a new connection. */
+    Socket logIn(String user) throws IOException {
         String[] parts = address.split(":", 2);
         Socket socket = new Socket(parts[0], Integer.parseInt(parts[1]));
-        connections.put(user, socket);
         socket.setSoTimeout((int) LIMIT.toMillis());
         exchange(
                 socket,
@@ -170,7 +173,14 @@ final class GuardedServer implements AutoCloseable {
     }
 
     private static String exchange(Socket socket, ApiKeys api, short version, ApiMessage body) throws IOException {
-        RequestHeader header = new RequestHeader(api, version, "client", 7);
+        return Answers.of(exchange(socket, "client", api, version, body));
+    }
+
+    /** Sends a request, and returns the whole response. */
+    static Struct exchange(Socket socket, String clientId, ApiKeys api, int apiVersion, ApiMessage body)
+            throws IOException {
+        short version = (short) apiVersion;
+        RequestHeader header = new RequestHeader(api, version, clientId, 7);
         ByteBuffer head = MessageUtil.toByteBufferAccessor(header.data(), header.headerVersion())
                 .buffer();
         ByteBuffer content = MessageUtil.toByteBufferAccessor(body, version).buffer();
@@ -184,7 +194,7 @@ final class GuardedServer implements AutoCloseable {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt()));
         ResponseHeader.parse(response, api.responseHeaderVersion(version));
-        return Answers.of(api.messageType.responseSchemas()[version].read(response));
+        return api.messageType.responseSchemas()[version].read(response);
     }
 
     @Override

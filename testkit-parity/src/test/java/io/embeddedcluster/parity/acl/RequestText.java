@@ -50,6 +50,7 @@ final class RequestText {
             case "short" -> json.getAsShort();
             case "int", "Integer" -> json.getAsInt();
             case "long" -> json.getAsLong();
+            case "double" -> json.getAsDouble();
             case "byte[]" -> json.getAsString().getBytes(StandardCharsets.UTF_8);
             case "Uuid" -> Uuid.fromString(json.getAsString());
             case "BaseRecords" -> records(json.getAsString().equals("transactional"));

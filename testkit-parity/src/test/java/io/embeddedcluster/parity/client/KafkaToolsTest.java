@@ -117,6 +117,26 @@ class KafkaToolsTest {
     }
 
     @Test
+    void quotasAreSetShownAndRemoved() {
+        String entity = "--entity-type users --entity-name shop --entity-type clients --entity-default";
+
+        // The tool can ask a broker that does not know the change yet.
+        tools.run(CONFIGS, entity + " --alter --add-config producer_byte_rate=1024,request_percentage=2.5");
+        await().pollInSameThread()
+                .untilAsserted(() -> assertThat(tools.run(CONFIGS, entity + " --describe"))
+                        .contains(
+                                "user-principal 'shop'",
+                                "default client-id",
+                                "producer_byte_rate=1024.0",
+                                "request_percentage=2.5"));
+
+        tools.run(CONFIGS, entity + " --alter --delete-config producer_byte_rate,request_percentage");
+        await().pollInSameThread()
+                .untilAsserted(() ->
+                        assertThat(tools.run(CONFIGS, entity + " --describe")).doesNotContain("shop"));
+    }
+
+    @Test
     void topicsAndTheirConfigsAreLookedAfter() {
         create("orders", " --partitions 2 --replication-factor 3");
 

@@ -39,6 +39,7 @@ final class FuzzedApis {
                 new FuzzedCreateAcls(),
                 new FuzzedDeleteAcls(),
                 new FuzzedDescribeClientQuotas(),
+                new FuzzedAlterClientQuotas(),
                 new FuzzedDescribeUserScramCredentials(),
                 new FuzzedAlterUserScramCredentials(),
                 new FuzzedCreatePartitions(),

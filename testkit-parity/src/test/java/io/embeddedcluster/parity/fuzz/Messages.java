@@ -109,6 +109,7 @@ final class Messages {
                 case "INT8" -> number.byteValue();
                 case "INT16" -> number.shortValue();
                 case "INT32" -> number.intValue();
+                case "FLOAT64" -> number.doubleValue();
                 default -> number.longValue();
             };
         }

@@ -86,6 +86,7 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
                     INCREMENTAL_ALTER_CONFIGS,
                     LIST_CONFIG_RESOURCES,
                     DESCRIBE_CLIENT_QUOTAS,
+                    ALTER_CLIENT_QUOTAS,
                     DESCRIBE_USER_SCRAM_CREDENTIALS,
                     ALTER_USER_SCRAM_CREDENTIALS,
                     UPDATE_FEATURES,

@@ -47,12 +47,16 @@ final class BrokerConfigDefinitions {
         // Kafka accepts one login a second on a connection, and a client logs in again after 85 % of this time.
         all.add("connections.max.reauth.ms", ConfigType.LONG, "0", betweenOr(1200, Integer.MAX_VALUE, 0));
         all.add("controlled.shutdown.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
+        all.add("controller.quota.window.num", ConfigType.INT, "11", atLeast(1));
+        all.add("controller.quota.window.size.seconds", ConfigType.INT, "1", atLeast(1));
         all.add("default.replication.factor", ConfigType.INT, "1", atLeast(1));
         all.add("delete.topic.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("fetch.max.bytes", ConfigType.INT, "57671680", atLeast(1024));
         all.add("leader.imbalance.check.interval.seconds", ConfigType.LONG, "0", atLeast(0));
         all.add("max.incremental.fetch.session.cache.slots", ConfigType.INT, "1000", atLeast(0));
         all.add("num.partitions", ConfigType.INT, "1", atLeast(1));
+        all.add("quota.window.num", ConfigType.INT, "11", atLeast(1));
+        all.add("quota.window.size.seconds", ConfigType.INT, "1", atLeast(1));
         all.add("request.timeout.ms", ConfigType.INT, "30000", ConfigRule.NONE);
         all.add(
                 "sasl.enabled.mechanisms",

@@ -34,7 +34,7 @@ final class ConfigsWithoutEffect {
                 "compression.zstd.level");
         put(
                 all,
-                "Kafka throttles only if a quota sets a rate, and there are no quotas here",
+                "Kafka throttles replication only if a broker config sets a rate, and these configs are refused here",
                 "follower.replication.throttled.replicas",
                 "leader.replication.throttled.replicas");
         put(

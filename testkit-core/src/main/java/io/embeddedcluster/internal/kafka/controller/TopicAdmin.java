@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -51,6 +52,8 @@ public final class TopicAdmin {
     private static final ApiError NOT_CONTROLLER =
             new ApiError(ErrorCode.NOT_CONTROLLER, "This is not the correct controller for this cluster.");
 
+    static final ApiError QUOTA_EXCEEDED = new ApiError(ErrorCode.THROTTLING_QUOTA_EXCEEDED, null);
+
     private final Host host;
     private final MetadataWatcher watcher;
     private final Controller controller;
@@ -74,15 +77,26 @@ public final class TopicAdmin {
         this.open = new OpenRequests(host.timers());
     }
 
+    /** Creates topics for the test itself, which has no quota. */
+    public void createTopics(
+            List<NewTopic> topics, boolean validateOnly, Duration limit, Consumer<List<NewTopicResult>> callback) {
+        createTopics(topics, validateOnly, limit, partitions -> true, callback);
+    }
+
     /**
      * Creates topics.
      *
      * @param validateOnly whether to check the topics without creating them
      * @param limit how long to wait until the topics exist; zero or less to answer at once
+     * @param quota gets the number of partitions of each valid topic, and returns whether the client may create them
      * @param callback gets the results once, in the order of the topics; NOT_CONTROLLER if this broker is not the controller
      */
     public void createTopics(
-            List<NewTopic> topics, boolean validateOnly, Duration limit, Consumer<List<NewTopicResult>> callback) {
+            List<NewTopic> topics,
+            boolean validateOnly,
+            Duration limit,
+            IntPredicate quota,
+            Consumer<List<NewTopicResult>> callback) {
         Map<String, Integer> counts = new TreeMap<>();
         topics.forEach(topic -> counts.merge(topic.name(), 1, Integer::sum));
         List<NewTopic> named = topics.stream()
@@ -108,6 +122,10 @@ public final class TopicAdmin {
                     throw new ApiException(ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
                 }
                 TopicCreation checked = rules.check(topic, watcher.image());
+                if (!quota.test(checked.replicas().size())) {
+                    results.add(new NewTopicResult.Refused(topic.name(), QUOTA_EXCEEDED));
+                    continue;
+                }
                 int index = results.size();
                 results.add(created(checked));
                 if (!validateOnly) {
@@ -124,15 +142,25 @@ public final class TopicAdmin {
         open.await(creation, validateOnly ? Duration.ofMillis(1) : limit, watcher.image());
     }
 
+    /** Deletes topics for the test itself, which has no quota. */
+    public void deleteTopics(
+            List<TopicReference> topics, Duration limit, Consumer<List<TopicDeletionResult>> callback) {
+        deleteTopics(topics, limit, partitions -> true, callback);
+    }
+
     /**
      * Deletes topics.
      *
      * @param limit how long to wait until the topics are deleted; zero or less to answer at once
+     * @param quota gets the number of partitions of each topic, and returns whether the client may delete them
      * @param callback gets the results once; NOT_CONTROLLER if this broker is not the controller, TOPIC_DELETION_DISABLED if topics must
      *     not be deleted
      */
     public void deleteTopics(
-            List<TopicReference> topics, Duration limit, Consumer<List<TopicDeletionResult>> callback) {
+            List<TopicReference> topics,
+            Duration limit,
+            IntPredicate quota,
+            Consumer<List<TopicDeletionResult>> callback) {
         TopicSelection selection = new TopicSelection(topics, watcher.image());
         List<TopicDeletionResult> results = new ArrayList<>(selection.refused());
         OpenRequest deletion = new OpenRequest(() -> callback.accept(List.copyOf(results)));
@@ -144,6 +172,9 @@ public final class TopicAdmin {
                 refuse.accept(NOT_CONTROLLER);
             } else if (!config.get().isDeleteTopicEnabled()) {
                 refuse.accept(new ApiError(ErrorCode.TOPIC_DELETION_DISABLED, "Topic deletion is disabled."));
+            } else if (!quota.test(
+                    watcher.image().topic(name).orElseThrow().partitions().size())) {
+                refuse.accept(QUOTA_EXCEEDED);
             } else {
                 delete(name, topicId, deletion, refuse);
             }

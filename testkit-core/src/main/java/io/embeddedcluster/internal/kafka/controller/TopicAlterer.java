@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * Adds partitions to topics. It writes znodes on the broker that gets the request, as Kafka's own tools did. The controller sees the new
@@ -40,6 +41,7 @@ public final class TopicAlterer {
      * @param count the new number of partitions
      * @param assignments the replicas of each new partition; empty if the broker chooses them
      * @param validateOnly whether to check the change without making it
+     * @param quota gets the number of new partitions, and returns whether the client may create them
      * @param callback gets the result once. After a success, this broker's image has the change
      */
     public void addPartitions(
@@ -47,14 +49,20 @@ public final class TopicAlterer {
             int count,
             Optional<List<List<Integer>>> assignments,
             boolean validateOnly,
+            IntPredicate quota,
             Consumer<ApiError> callback) {
         MetadataImage image = watcher.image();
         Optional<ApiError> refusal = refusal(image, topic, count, assignments);
-        if (refusal.isPresent() || validateOnly) {
-            callback.accept(refusal.orElse(ApiError.NONE));
+        if (refusal.isPresent()) {
+            callback.accept(refusal.get());
             return;
         }
         TopicImage known = image.topic(topic).orElseThrow();
+        boolean isAdmitted = quota.test(count - known.partitions().size());
+        if (!isAdmitted || validateOnly) {
+            callback.accept(isAdmitted ? ApiError.NONE : TopicAdmin.QUOTA_EXCEEDED);
+            return;
+        }
         TreeMap<Integer, List<Integer>> replicas = new TreeMap<>();
         known.partitions().forEach(partition -> replicas.put(partition.partition(), partition.replicas()));
         SortedMap<Integer, List<Integer>> before = new TreeMap<>(replicas);
@@ -80,7 +88,8 @@ public final class TopicAlterer {
                 result -> {
                     if (isOutdated[0]) {
                         // The topic has changed meanwhile: start again with its present partitions.
-                        watcher.whenCaughtUp(() -> addPartitions(topic, count, assignments, false, callback));
+                        watcher.whenCaughtUp(() ->
+                                addPartitions(topic, count, assignments, false, countedAlready -> true, callback));
                     } else {
                         callback.accept(result);
                     }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /**
  * Creates missing topics that clients use, on the broker that gets the request.
@@ -42,14 +43,20 @@ public final class TopicAutoCreator {
         this.config = config;
     }
 
+    /** Starts to create a topic that counts for no quota. */
+    public ErrorCode create(String name) {
+        return create(name, partitions -> true);
+    }
+
     /**
      * Starts to create a topic, unless that is impossible or already running.
      *
      * @param name the name of a topic that the image does not contain
+     * @param quota gets the number of partitions, and returns whether the client may create them now
      * @return the error for the client until the topic exists: INVALID_TOPIC_EXCEPTION if the name is not allowed, otherwise
      *     UNKNOWN_TOPIC_OR_PARTITION, after which clients retry
      */
-    public ErrorCode create(String name) {
+    public ErrorCode create(String name, IntPredicate quota) {
         ErrorCode meanwhile = TopicName.errorIfMissing(name);
         if (meanwhile == ErrorCode.INVALID_TOPIC_EXCEPTION) {
             return meanwhile;
@@ -63,7 +70,8 @@ public final class TopicAutoCreator {
                 && defaults.partitionCount() <= BrokerConfig.MAX_PARTITIONS_PER_REQUEST;
         if (isPossible && defaults.replicationFactor() > image.brokers().size()) {
             lacksBrokers(name, defaults.replicationFactor(), image.brokers().size());
-        } else if (isPossible && underWay.add(name)) {
+        } else if (isPossible && !underWay.contains(name) && quota.test(defaults.partitionCount())) {
+            underWay.add(name);
             SortedMap<Integer, List<Integer>> replicas = ReplicaAssigner.random(
                             image.brokers().values(), host.random("replica-assignment"))
                     .assign(defaults.partitionCount(), defaults.replicationFactor());

@@ -165,6 +165,11 @@ public final class ClientLogin {
         return !user.equals(ANONYMOUS);
     }
 
+    /** {@return whether the login is complete, or the broker demands no login} */
+    public boolean isLoggedIn() {
+        return phase == Phase.LOGGED_IN;
+    }
+
     /** {@return the user that has logged in on this connection; {@link #ANONYMOUS} if there is none} */
     public String user() {
         return user;

@@ -3,12 +3,15 @@ package io.embeddedcluster.internal.kafka.server;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
 import io.embeddedcluster.internal.kafka.wire.WireFormatException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection of a client or of another broker. It splits the received bytes into requests, and serves one request after the other.
@@ -38,6 +41,7 @@ public final class KafkaConnection implements StreamHandler {
     private long lastActivityNanos;
     private ClientSoftware software = ClientSoftware.UNKNOWN;
     private ConnectionState state = new ConnectionState.Idle();
+    private Timers.@Nullable Timer unmuting;
     private boolean reading = true;
     private boolean dispatching;
 
@@ -146,6 +150,27 @@ public final class KafkaConnection implements StreamHandler {
         }
     }
 
+    /** Neither reads nor serves further requests for this time, because the client has exceeded a quota. */
+    void mute(Duration time) {
+        cancelUnmuting();
+        if (!hasEnded()) {
+            unmuting = host.timers().schedule(time, () -> {
+                unmuting = null;
+                serveNext();
+            });
+        }
+    }
+
+    private boolean isMuted() {
+        return unmuting != null;
+    }
+
+    private void cancelUnmuting() {
+        if (unmuting != null) {
+            unmuting.cancel();
+        }
+    }
+
     /** Serves requests until a request waits for its response, or no complete request is left. */
     void serveNext() {
         if (dispatching) {
@@ -167,7 +192,7 @@ public final class KafkaConnection implements StreamHandler {
     }
 
     private Optional<ByteBuffer> nextRequest() {
-        if (!(state instanceof ConnectionState.Idle) || !stream.isWritable()) {
+        if (!(state instanceof ConnectionState.Idle) || isMuted() || !stream.isWritable()) {
             return Optional.empty();
         }
         try {
@@ -179,7 +204,7 @@ public final class KafkaConnection implements StreamHandler {
     }
 
     private void regulateReading() {
-        boolean wanted = received.waitingBytes() < MAX_WAITING_BYTES;
+        boolean wanted = !isMuted() && received.waitingBytes() < MAX_WAITING_BYTES;
         if (!hasEnded() && wanted != reading) {
             reading = wanted;
             stream.reading(wanted);
@@ -234,6 +259,7 @@ public final class KafkaConnection implements StreamHandler {
         }
         ConnectionState before = state;
         state = new ConnectionState.Closed();
+        cancelUnmuting();
         before.onClosed();
         memory.release();
         onEnd.accept(this);

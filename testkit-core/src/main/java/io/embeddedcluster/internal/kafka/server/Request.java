@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
@@ -45,6 +46,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private Exchange exchange = Exchange.NONE;
     private @Nullable EdgeRequest atEdge;
     private @Nullable Rights rights;
+    private RequestMeter meter = RequestMeter.NONE;
     private Duration throttle = Duration.ZERO;
     private boolean isEnded;
     private boolean hasFailed;
@@ -136,6 +138,19 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         return known;
     }
 
+    /** {@return the meter of the sender's quotas; a quota that is set while the request waits counts for its response} */
+    public RequestMeter meter() {
+        if (meter == RequestMeter.NONE) {
+            meter = dispatcher.meterOf(this);
+        }
+        return meter;
+    }
+
+    /** {@return the length of the request's header and body} */
+    public int sizeBytes() {
+        return frame.sizeBytes();
+    }
+
     /** Remembers the client library that the client has named. The contexts of its next requests contain this library. */
     public void setClientSoftware(ClientSoftware software) {
         pending.connection().setClientSoftware(software);
@@ -157,6 +172,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
 
     /** Sends the response. */
     public void respond(R response) {
+        meter().countRequest();
         end(() -> send(response));
     }
 
@@ -177,6 +193,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
      * closes the connection.
      */
     public void refuse(ErrorCode error) {
+        meter().countRequest();
         end(() -> sendRefusal(error));
     }
 
@@ -193,8 +210,19 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private void end(Runnable response) {
         if (!hasFailed) {
             isEnded = true;
+            if (meter.throttleMillis() > 0) {
+                obeyQuota(Duration.ofMillis(meter.throttleMillis()));
+            }
             response.run();
         }
+    }
+
+    /** KIP-219: the response leaves at once. The next request waits, even if the client ignores the throttle time. */
+    private void obeyQuota(Duration time) {
+        if (time.compareTo(throttle) > 0) {
+            throttle = time;
+        }
+        pending.connection().mute(time);
     }
 
     /** Returns a task that runs a later part of the handler. If the part throws, the request fails. */

@@ -12,6 +12,8 @@ import io.embeddedcluster.internal.kafka.login.LoginRefusedException;
 import io.embeddedcluster.internal.kafka.login.LoginRules;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
+import io.embeddedcluster.internal.kafka.quota.QuotaAccounts;
+import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
@@ -46,6 +48,7 @@ public final class RequestDispatcher {
     private LoginRules loginRules = LoginRules.NONE;
     private @Nullable Authorizer authorizer;
     private @Nullable ExchangeObserver observer;
+    private @Nullable QuotaAccounts quotas;
 
     /**
      * Makes a dispatcher without handlers.
@@ -88,6 +91,23 @@ public final class RequestDispatcher {
     /** Shows an observer the later requests of clients. */
     public void showTo(ExchangeObserver exchanges) {
         observer = exchanges;
+    }
+
+    /** Throttles clients that exceed a quota. Other brokers, and the requests of a login, are never throttled. */
+    public void throttleClients(QuotaAccounts accounts) {
+        quotas = accounts;
+    }
+
+    RequestMeter meterOf(Request<?, ?> request) {
+        if (quotas == null || quotas.isUnlimited() || request.context().isInternal()) {
+            return RequestMeter.NONE;
+        }
+        boolean isLogin = !request.login().isLoggedIn()
+                || request.api() == ApiKey.SASL_HANDSHAKE
+                || request.api() == ApiKey.SASL_AUTHENTICATE;
+        return isLogin
+                ? RequestMeter.NONE
+                : quotas.meter(request.login().user(), request.context().clientId());
     }
 
     Rights rightsOf(Request<?, ?> request) {

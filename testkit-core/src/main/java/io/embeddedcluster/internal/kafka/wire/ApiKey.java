@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.kafka.wire;
 
 import io.embeddedcluster.internal.kafka.wire.message.AddOffsetsToTxnRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnRequest;
+import io.embeddedcluster.internal.kafka.wire.message.AlterClientQuotasRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterConfigsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterPartitionReassignmentsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterReplicaLogDirsRequest;
@@ -150,6 +151,8 @@ public enum ApiKey {
     OFFSET_DELETE(OffsetDeleteRequest.TYPE),
     /** Returns the quotas of clients. */
     DESCRIBE_CLIENT_QUOTAS(DescribeClientQuotasRequest.TYPE),
+    /** Sets and removes the quotas of clients. */
+    ALTER_CLIENT_QUOTAS(AlterClientQuotasRequest.TYPE),
     /** Returns the users with SCRAM credentials. */
     DESCRIBE_USER_SCRAM_CREDENTIALS(DescribeUserScramCredentialsRequest.TYPE),
     /** Sets and deletes SCRAM credentials. */

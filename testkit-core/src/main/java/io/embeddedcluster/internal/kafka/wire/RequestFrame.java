@@ -50,6 +50,11 @@ public record RequestFrame(ApiKey api, RequestHeader header, ByteBuffer body) {
         return new RequestFrame(api, header, rest);
     }
 
+    /** {@return the length of header and body; the buffer of a parsed body begins with the header} */
+    public int sizeBytes() {
+        return body.limit();
+    }
+
     /** {@return the version of the request} */
     public short version() {
         return header.requestApiVersion();

@@ -22,6 +22,7 @@ import io.embeddedcluster.internal.kafka.wire.Content;
 import io.embeddedcluster.internal.kafka.wire.MessagePair;
 import io.embeddedcluster.internal.kafka.wire.RandomContent;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import io.embeddedcluster.internal.kafka.wire.message.AlterClientQuotasRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeConfigsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
@@ -55,6 +56,7 @@ class ErrorResponseTest {
                         new ClientHandlers(
                                 new ManualHost(),
                                 BrokerConfig.of(Map.of("client.telemetry.enable", "true")),
+                                null,
                                 null,
                                 null,
                                 null,
@@ -121,6 +123,11 @@ class ErrorResponseTest {
                                 .read(ByteBuffer.wrap(request), version)
                                 .users()
                         == null;
+            case ALTER_CLIENT_QUOTAS ->
+                !AlterClientQuotasRequest.TYPE
+                        .read(ByteBuffer.wrap(request), version)
+                        .entries()
+                        .isEmpty();
             case FIND_COORDINATOR -> version >= 1;
             case DESCRIBE_QUORUM -> version >= 2;
             case DESCRIBE_CONFIGS ->

@@ -29,6 +29,22 @@ class KafkaConnectionTest {
     private final KafkaConnection connection = connect(stream);
 
     @Test
+    void aMutedConnectionAnswersAtOnceAndServesTheNextRequestAfterTheThrottleTime() {
+        receive(request(1));
+        receive(request(2));
+        connection.mute(Duration.ofMillis(700));
+        answer(0);
+
+        host.advance(Duration.ofMillis(699));
+        assertThat(stream.events()).containsExactly("sent 1", "reading false");
+        assertThat(served).hasSize(1);
+
+        host.advance(Duration.ofMillis(1));
+        assertThat(stream.events()).endsWith("reading true");
+        assertThat(served).hasSize(2);
+    }
+
+    @Test
     void aRequestWaitsForTheResponseToTheOneBefore() {
         receive(request(1));
         receive(request(2));

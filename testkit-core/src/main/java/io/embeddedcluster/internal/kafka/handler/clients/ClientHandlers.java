@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.kafka.acl.AclStore;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.quota.QuotaStore;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param image supplies the broker's current view of the cluster
  * @param metrics stores the metrics that clients push
  * @param credentials the credentials of users for SCRAM
+ * @param quotas the quotas of clients
  * @param acls the ACLs; null if the broker has no authorizer
  */
 public record ClientHandlers(
@@ -26,6 +28,7 @@ public record ClientHandlers(
         Supplier<MetadataImage> image,
         ReceivedMetrics metrics,
         ScramStore credentials,
+        QuotaStore quotas,
         @Nullable AclStore acls)
         implements HandlerGroup {
 
@@ -36,7 +39,8 @@ public record ClientHandlers(
         dispatcher.register(new DeleteAclsHandler(acls));
         dispatcher.register(new DescribeUserScramCredentialsHandler(credentials));
         dispatcher.register(new AlterUserScramCredentialsHandler(credentials));
-        dispatcher.register(new DescribeClientQuotasHandler());
+        dispatcher.register(new DescribeClientQuotasHandler(quotas));
+        dispatcher.register(new AlterClientQuotasHandler(quotas));
         if (config.booleanValue("client.telemetry.enable")) {
             TelemetryClients clients =
                     new TelemetryClients(host, () -> image.get().configs().clientMetrics());

@@ -3,19 +3,29 @@ package io.embeddedcluster.internal.kafka.handler.clients;
 import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE_CONFIGS;
 
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.quota.Quota;
+import io.embeddedcluster.internal.kafka.quota.QuotaEntity;
+import io.embeddedcluster.internal.kafka.quota.QuotaStore;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasRequest.ComponentData;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasResponse;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasResponse.EntityData;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasResponse.EntryData;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasResponse.ValueData;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Answers that no client has quotas, unless the filter is invalid.
+ * Returns the quotas of the entities that match a filter.
  *
  * <p>Served versions: 0–1 (Apache Kafka 4.4: 0–1).
  *
@@ -25,7 +35,7 @@ public final class DescribeClientQuotasHandler
         extends RequestHandler<DescribeClientQuotasRequest, DescribeClientQuotasResponse> {
 
     private static final String IP = "ip";
-    private static final Set<String> ENTITY_TYPES = new TreeSet<>(Set.of(IP, "user", "client-id"));
+    private static final Set<String> ENTITY_TYPES = new TreeSet<>(Set.of(IP, QuotaEntity.USER, QuotaEntity.CLIENT_ID));
 
     /** The ways to match an entity: by its exact name, the default entity, or any entity with quotas. */
     private static final byte EXACT = 0;
@@ -33,8 +43,11 @@ public final class DescribeClientQuotasHandler
     private static final byte DEFAULT = 1;
     private static final byte SPECIFIED = 2;
 
-    DescribeClientQuotasHandler() {
+    private final QuotaStore quotas;
+
+    DescribeClientQuotasHandler(QuotaStore quotas) {
         super(ApiKey.DESCRIBE_CLIENT_QUOTAS, DescribeClientQuotasRequest.TYPE);
+        this.quotas = quotas;
     }
 
     @Override
@@ -47,10 +60,45 @@ public final class DescribeClientQuotasHandler
         ErrorCode error = check(request.body().components());
         if (error == ErrorCode.NONE) {
             request.respond(
-                    new DescribeClientQuotasResponse().errorMessage(null).entries(List.of()));
+                    new DescribeClientQuotasResponse().errorMessage(null).entries(entries(request.body())));
         } else {
             request.refuse(error);
         }
+    }
+
+    private List<EntryData> entries(DescribeClientQuotasRequest filter) {
+        Map<QuotaEntity, EntryData> entries = new LinkedHashMap<>();
+        for (Quota quota : quotas.all()) {
+            if (matches(filter, quota.entity().names())) {
+                entries.computeIfAbsent(quota.entity(), DescribeClientQuotasHandler::entry)
+                        .values()
+                        .add(new ValueData().key(quota.type().key()).value(quota.limit()));
+            }
+        }
+        return List.copyOf(entries.values());
+    }
+
+    /** A strict filter leaves out the entities that have a type which the filter does not name. */
+    private static boolean matches(DescribeClientQuotasRequest filter, Map<String, String> names) {
+        return (!filter.strict() || names.size() == filter.components().size())
+                && filter.components().stream().allMatch(each -> matches(each, names.get(each.entityType())));
+    }
+
+    private static boolean matches(ComponentData component, @Nullable String name) {
+        return name != null
+                && (component.matchType() == SPECIFIED || Objects.equals(component.match(), nullIfDefault(name)));
+    }
+
+    private static EntryData entry(QuotaEntity entity) {
+        EntryData entry = new EntryData();
+        entity.names()
+                .forEach((type, name) ->
+                        entry.entity().add(new EntityData().entityType(type).entityName(nullIfDefault(name))));
+        return entry;
+    }
+
+    private static @Nullable String nullIfDefault(String name) {
+        return name.equals(QuotaEntity.DEFAULT) ? null : name;
     }
 
     private static ErrorCode check(List<ComponentData> components) {

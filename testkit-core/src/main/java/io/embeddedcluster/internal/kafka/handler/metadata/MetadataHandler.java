@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.Uuid;
+import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
@@ -21,7 +22,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,17 +47,19 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataHandler extends RequestHandler<MetadataRequest, MetadataResponse> {
 
     private final Supplier<MetadataImage> image;
-    private final Function<String, ErrorCode> autoCreation;
+    private final BiFunction<String, IntPredicate, ErrorCode> autoCreation;
     private final boolean createsTopics;
 
     /**
      * Makes the handler.
      *
-     * @param autoCreation creates a missing topic, and returns the error for the client until the topic exists
+     * @param autoCreation creates a missing topic if the quota admits its partitions, and returns the error for the client until the topic exists
      * @param createsTopics whether the configs allow this
      */
     public MetadataHandler(
-            Supplier<MetadataImage> image, Function<String, ErrorCode> autoCreation, boolean createsTopics) {
+            Supplier<MetadataImage> image,
+            BiFunction<String, IntPredicate, ErrorCode> autoCreation,
+            boolean createsTopics) {
         super(ApiKey.METADATA, MetadataRequest.TYPE);
         this.image = image;
         this.autoCreation = autoCreation;
@@ -67,7 +71,8 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         if (request.version() < 12 && namesTopicsById(request.body())) {
             request.respond(refuseAll(request.body(), ErrorCode.INVALID_REQUEST));
         } else {
-            request.respond(describe(image.get(), request.version(), request.body(), request.rights()));
+            request.respond(
+                    describe(image.get(), request.version(), request.body(), request.rights(), request.meter()));
         }
     }
 
@@ -93,12 +98,13 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         return response;
     }
 
-    private MetadataResponse describe(MetadataImage image, short version, MetadataRequest request, Rights rights) {
+    private MetadataResponse describe(
+            MetadataImage image, short version, MetadataRequest request, Rights rights, RequestMeter meter) {
         MetadataResponse response = new MetadataResponse()
                 .clusterId(image.clusterId())
                 .controllerId(image.isAlive(image.controllerId()) ? image.controllerId() : MetadataImage.NO_CONTROLLER);
         image.brokers().values().forEach(broker -> response.brokers().add(describe(broker)));
-        response.topics().addAll(topics(image, version, request, rights));
+        response.topics().addAll(topics(image, version, request, rights, meter));
         if (request.includeClusterAuthorizedOperations()) {
             response.clusterAuthorizedOperations(rights.operationsOnCluster());
         }
@@ -122,7 +128,7 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
     }
 
     private List<MetadataResponse.MetadataResponseTopic> topics(
-            MetadataImage image, short version, MetadataRequest request, Rights rights) {
+            MetadataImage image, short version, MetadataRequest request, Rights rights, RequestMeter meter) {
         List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
         if (request.topics() == null || (version == 0 && request.topics().isEmpty())) {
             for (TopicImage topic : image.topics().values()) {
@@ -157,18 +163,21 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
                                         .isInternal(false)
                                 : image.topic(name)
                                         .map(topic -> describe(image, version, topic))
-                                        .orElseGet(() -> absent(name, Uuid.ZERO, missing(name, request, rights))));
+                                        .orElseGet(
+                                                () -> absent(name, Uuid.ZERO, missing(name, request, rights, meter))));
             }
         }
         return topics;
     }
 
     /** Returns the error for a topic that does not exist, and creates it if client and broker want this. */
-    private ErrorCode missing(String name, MetadataRequest request, Rights rights) {
+    private ErrorCode missing(String name, MetadataRequest request, Rights rights, RequestMeter meter) {
         if (!createsTopics || !request.allowAutoTopicCreation()) {
             return TopicName.errorIfMissing(name);
         }
-        return rights.refusesCreation(name) ? ErrorCode.TOPIC_AUTHORIZATION_FAILED : autoCreation.apply(name);
+        return rights.refusesCreation(name)
+                ? ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                : autoCreation.apply(name, meter::admitsAutomaticCreation);
     }
 
     private static MetadataResponse.MetadataResponseTopic absent(@Nullable String name, Uuid id, ErrorCode error) {

@@ -8,7 +8,8 @@ import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +28,7 @@ public record MetadataHandlers(
         BrokerConfig config,
         List<ZkServerAddress> quorum,
         Supplier<MetadataImage> image,
-        Function<String, ErrorCode> autoCreation)
+        BiFunction<String, IntPredicate, ErrorCode> autoCreation)
         implements HandlerGroup {
 
     @Override

@@ -52,6 +52,11 @@ sealed interface FetchContext {
     /** Returns the response. The answers contain no partition that {@link #isKnown} allows to leave out. */
     FetchResponse respond(Map<FetchKey, FetchResponse.PartitionData> answers);
 
+    /** Returns the response for a client that exceeds a quota. It contains no partition, and opens no session. */
+    default FetchResponse respondThrottled() {
+        return respond(Map.of());
+    }
+
     /** The request does not fit its session. No partition is read. */
     record Refused(ErrorCode error) implements FetchContext {
 
@@ -93,6 +98,11 @@ sealed interface FetchContext {
         public FetchResponse respond(Map<FetchKey, FetchResponse.PartitionData> answers) {
             int sessionId = sessions.open(privileged, usesTopicIds, fetches, answers);
             return FetchResponses.of(ErrorCode.NONE, sessionId, answers);
+        }
+
+        @Override
+        public FetchResponse respondThrottled() {
+            return FetchResponses.of(ErrorCode.NONE, 0, Map.of());
         }
     }
 

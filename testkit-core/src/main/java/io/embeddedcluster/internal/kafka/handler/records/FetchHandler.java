@@ -44,7 +44,7 @@ import java.util.function.Supplier;
  *   <li>18: a follower sends its high watermark, and gets a response when the leader's is higher
  * </ul>
  *
- * <p>Not modelled: quotas, tiered storage, replica directories.
+ * <p>Not modelled: tiered storage, replica directories.
  *
  * @spec https://kafka.apache.org/protocol.html#The_Messages_Fetch Kafka protocol guide: Fetch
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-74%3A+Add+Fetch+Response+Size+Limit+in+Bytes KIP-74
@@ -101,6 +101,9 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
                 requested(body),
                 forgotten(body));
         int maxBytes = Math.min(body.maxBytes(), maxBytesOfAll);
+        if (!params.isFromFollower()) {
+            maxBytes = Math.min(maxBytes, request.meter().maxFetchBytes());
+        }
         PendingFetch pending = new PendingFetch(
                 request, context, params, reader, image, Math.min(body.minBytes(), maxBytes), maxBytes);
         context.wakeIdleIfChanged(image.get(), params);

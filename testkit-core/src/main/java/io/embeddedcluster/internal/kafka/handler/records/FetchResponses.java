@@ -1,8 +1,11 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.Records;
+import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
+import java.nio.ByteBuffer;
 import java.util.Map;
 
 /** Makes responses to Fetch. */
@@ -36,6 +39,13 @@ final class FetchResponses {
                 .errorCode(error.code())
                 .highWatermark(-1)
                 .records(Records.NONE);
+    }
+
+    /** Returns the length of the response with these answers. */
+    static int sizeBytes(Map<FetchKey, FetchResponse.PartitionData> answers, short version) {
+        return ResponseFrame.encode(ApiKey.FETCH, version, 0, of(ErrorCode.NONE, 0, answers)).stream()
+                .mapToInt(ByteBuffer::remaining)
+                .sum();
     }
 
     static int sizeOfRecords(FetchResponse.PartitionData answer) {

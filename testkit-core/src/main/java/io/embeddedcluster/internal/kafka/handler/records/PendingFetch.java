@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.kafka.log.EpochEnd;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
 import io.embeddedcluster.internal.kafka.replication.DelayedOperation;
 import io.embeddedcluster.internal.kafka.replication.FetchParams;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -186,6 +188,10 @@ final class PendingFetch implements DelayedOperation {
             }
         }
         refused.forEach((key, error) -> answers.put(key, FetchResponses.refusal(key.partition(), error)));
+        if (exceedsQuota(answers)) {
+            request.respond(context.respondThrottled());
+            return;
+        }
         FetchResponse response = context.respond(answers);
         if (!leaders.isEmpty()) {
             new TreeSet<>(leaders)
@@ -199,6 +205,13 @@ final class PendingFetch implements DelayedOperation {
                                             .rack(broker.rack()))));
         }
         request.respond(response);
+    }
+
+    private boolean exceedsQuota(Map<FetchKey, FetchResponse.PartitionData> answers) {
+        RequestMeter meter = request.meter();
+        return meter != RequestMeter.NONE
+                && !params.isFromFollower()
+                && !meter.admitsFetch(FetchResponses.sizeBytes(answers, request.version()));
     }
 
     private boolean returnsAbortedTransactions(ReplicaRead read) {

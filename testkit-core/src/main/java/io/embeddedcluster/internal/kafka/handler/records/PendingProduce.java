@@ -157,6 +157,7 @@ final class PendingProduce {
         if (timeout != null) {
             timeout.cancel();
         }
+        request.meter().countProduced(request.sizeBytes());
         if (request.body().acks() == 0) {
             respondNothing();
             return;

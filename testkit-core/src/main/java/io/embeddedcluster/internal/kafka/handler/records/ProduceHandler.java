@@ -56,8 +56,6 @@ import java.util.function.Supplier;
  *   <li>13: the request names topics by id
  * </ul>
  *
- * <p>Not modelled: quotas.
- *
  * @spec https://kafka.apache.org/protocol.html#The_Messages_Produce Kafka protocol guide: Produce
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-951%3A+Leader+discovery+optimisations+for+the+client KIP-951
  */

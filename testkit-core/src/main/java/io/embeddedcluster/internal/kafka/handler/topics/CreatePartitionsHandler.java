@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.kafka.handler.topics;
 import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
 import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
 
-import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.controller.TopicAlterer;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -26,6 +25,9 @@ import java.util.function.Consumer;
  * Adds partitions to topics.
  *
  * <p>Served versions: 0–3 (Apache Kafka 4.4: 0–3).
+ * <ul>
+ *   <li>3: THROTTLING_QUOTA_EXCEEDED
+ * </ul>
  */
 public final class CreatePartitionsHandler extends RequestHandler<CreatePartitionsRequest, CreatePartitionsResponse> {
 
@@ -38,7 +40,6 @@ public final class CreatePartitionsHandler extends RequestHandler<CreatePartitio
 
     @Override
     public void handle(Request<CreatePartitionsRequest, CreatePartitionsResponse> request) {
-        boolean validateOnly = request.body().validateOnly();
         SortedMap<String, List<CreatePartitionsTopic>> byName = new TreeMap<>();
         request.body()
                 .topics()
@@ -46,20 +47,28 @@ public final class CreatePartitionsHandler extends RequestHandler<CreatePartitio
                         .add(topic));
         request.respondToEach(
                 List.copyOf(byName.values()),
-                (List<CreatePartitionsTopic> named, Consumer<CreatePartitionsTopicResult> done) -> addPartitions(
-                        named, validateOnly, request.rights(), result -> done.accept(result(named.get(0), result))),
+                (List<CreatePartitionsTopic> named, Consumer<CreatePartitionsTopicResult> done) ->
+                        addPartitions(named, request, result -> done.accept(result(named.get(0), result))),
                 results -> new CreatePartitionsResponse().results(results));
     }
 
     private void addPartitions(
-            List<CreatePartitionsTopic> named, boolean validateOnly, Rights rights, Consumer<ApiError> callback) {
+            List<CreatePartitionsTopic> named,
+            Request<CreatePartitionsRequest, CreatePartitionsResponse> request,
+            Consumer<ApiError> callback) {
         CreatePartitionsTopic topic = named.get(0);
         if (named.size() > 1) {
             callback.accept(new ApiError(ErrorCode.INVALID_REQUEST, "Duplicate topic name."));
-        } else if (rights.refuses(ALTER, TOPIC, topic.name())) {
+        } else if (request.rights().refuses(ALTER, TOPIC, topic.name())) {
             callback.accept(new ApiError(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
         } else {
-            alterer.addPartitions(topic.name(), topic.count(), assignments(topic), validateOnly, callback);
+            alterer.addPartitions(
+                    topic.name(),
+                    topic.count(),
+                    assignments(topic),
+                    request.body().validateOnly(),
+                    partitions -> request.meter().admitsMutation(partitions, request.version() >= 3),
+                    callback);
         }
     }
 

@@ -31,12 +31,11 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>4: partition count and replication factor can be the broker's defaults
  *   <li>5: the response contains the configs of the new topic
+ *   <li>6: THROTTLING_QUOTA_EXCEEDED
  *   <li>7: the response contains the topic id
  * </ul>
  *
  * <p>Other brokers answer NOT_CONTROLLER, as in ZooKeeper mode and unlike KRaft mode. Clients then look for the controller.
- *
- * <p>Not modelled: quotas on changes of topics.
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-525+-+Return+topic+metadata+and+configs+in+CreateTopics+response
  *     KIP-525
@@ -67,6 +66,7 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
                 allowed,
                 body.validateOnly(),
                 Duration.ofMillis(body.timeoutMs()),
+                partitions -> request.meter().admitsMutation(partitions, request.version() >= 6),
                 request.later(results -> request.respond(response(results, refused, request.rights()))));
     }
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * <p>Served versions: 1–6 (Apache Kafka 4.4: 1–6).
  * <ul>
  *   <li>3: TOPIC_DELETION_DISABLED; before, INVALID_REQUEST
- *   <li>5: a message with each error
+ *   <li>5: a message with each error; THROTTLING_QUOTA_EXCEEDED
  *   <li>6: the request names topics by id
  * </ul>
  *
@@ -65,6 +65,7 @@ public final class DeleteTopicsHandler extends RequestHandler<DeleteTopicsReques
         topicAdmin.deleteTopics(
                 allowed,
                 Duration.ofMillis(body.timeoutMs()),
+                partitions -> request.meter().admitsMutation(partitions, request.version() >= 5),
                 request.later(results -> request.respond(response(
                         Stream.concat(results.stream(), refused.stream()).toList(), request.version()))));
     }

@@ -1,0 +1,79 @@
+package io.embeddedcluster.internal.kafka.quota;
+
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the quota that applies to a client, and the account that counts its usage on this broker.
+ *
+ * <p>Threading: the broker's event loop.
+ *
+ * @spec https://kafka.apache.org/documentation/#design_quotas Kafka's documentation: quotas
+ */
+public final class QuotaAccounts {
+
+    /** With more accounts, the broker forgets the account that was not used for the longest time. */
+    private static final int LIMIT = 10_000;
+
+    private final Host host;
+    private final BrokerConfig config;
+    private final QuotaStore store;
+    private final Map<Key, QuotaAccount> accounts = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Key, Quota> quotas = new LinkedHashMap<>();
+    private List<Quota> indexed = List.of();
+
+    /** Begins without usage. */
+    public QuotaAccounts(Host host, BrokerConfig config, QuotaStore store) {
+        this.host = host;
+        this.config = config;
+        this.store = store;
+    }
+
+    /** {@return whether no client has a quota} */
+    public boolean isUnlimited() {
+        return store.all().isEmpty();
+    }
+
+    /** Returns the meter for one request of a client. */
+    public RequestMeter meter(String user, String clientId) {
+        return new RequestMeter(this, user, clientId);
+    }
+
+    /** Returns the account of a client; null if the client has no quota of this type. */
+    @Nullable
+    QuotaAccount find(QuotaType type, String user, String clientId) {
+        updateIndex();
+        for (QuotaEntity entity : QuotaEntity.matching(user, clientId)) {
+            Quota quota = quotas.get(new Key(type, entity));
+            if (quota != null) {
+                return account(new Key(type, entity.sharedWith(user, clientId)), quota);
+            }
+        }
+        return null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equals would compare all quotas for each request
+    private void updateIndex() {
+        if (indexed != store.all()) {
+            indexed = store.all();
+            quotas.clear();
+            indexed.forEach(quota -> quotas.put(new Key(quota.type(), quota.entity()), quota));
+        }
+    }
+
+    private QuotaAccount account(Key key, Quota quota) {
+        QuotaAccount account = accounts.computeIfAbsent(
+                key, unused -> new QuotaAccount(host, quota, QuotaWindow.of(quota.type(), config)));
+        if (accounts.size() > LIMIT) {
+            accounts.remove(accounts.keySet().iterator().next());
+        }
+        account.obey(quota);
+        return account;
+    }
+
+    private record Key(QuotaType type, QuotaEntity entity) {}
+}

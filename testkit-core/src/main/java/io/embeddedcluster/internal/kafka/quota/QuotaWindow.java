@@ -1,0 +1,31 @@
+package io.embeddedcluster.internal.kafka.quota;
+
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+
+/**
+ * The time over which a broker measures usage. A client may use the quota of this whole time in one burst.
+ *
+ * @param sampleCount the number of samples, including the sample that is not complete yet
+ * @param sampleMillis the length of one sample
+ */
+record QuotaWindow(int sampleCount, long sampleMillis) {
+
+    static QuotaWindow of(QuotaType type, BrokerConfig config) {
+        return type == QuotaType.CONTROLLER_MUTATION_RATE
+                ? new QuotaWindow(
+                        config.intValue("controller.quota.window.num"),
+                        config.intValue("controller.quota.window.size.seconds") * 1000L)
+                : new QuotaWindow(
+                        config.intValue("quota.window.num"), config.intValue("quota.window.size.seconds") * 1000L);
+    }
+
+    /** {@return the length of all samples} */
+    double millis() {
+        return (double) sampleCount * sampleMillis;
+    }
+
+    /** {@return the length of the complete samples} */
+    double completeMillis() {
+        return millis() - sampleMillis;
+    }
+}
