@@ -198,6 +198,24 @@
             </configuration>
           </execution>
           <execution>
+            <!-- A release that our brokers can look like, and whose client is older than those that we promise. -->
+            <id>kafka-schemas</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/kafka-schemas</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>3.6.2</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Connectors for Kafka Connect, which wants each plugin in a directory with what it needs. -->
             <id>connect-plugins</id>
             <phase>process-test-resources</phase>

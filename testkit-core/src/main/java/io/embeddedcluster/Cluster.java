@@ -94,7 +94,7 @@ public final class Cluster implements AutoCloseable {
     /**
      * Returns the properties with which any Kafka client finds the brokers and logs in as this user.
      *
-     * @throws IllegalStateException if the cluster has no users
+     * @throws IllegalStateException if the clients of the listener of {@code security} do not log in
      * @throws IllegalArgumentException if there is no such user
      */
     public Properties clientProperties(String user) {
@@ -106,6 +106,16 @@ public final class Cluster implements AutoCloseable {
     /** {@return the users as which clients log in} Throws an {@link IllegalStateException} if this cluster has no users. */
     public Users users() {
         return Users.of(this, engine);
+    }
+
+    /**
+     * Returns the listener of the brokers with this protocol. The other methods of this class are about the listener of {@code security}.
+     *
+     * @throws IllegalArgumentException if the brokers have no such listener
+     */
+    public BrokerListener listener(SecurityProtocol protocol) {
+        requireBrokers();
+        return BrokerListener.of(engine, protocol);
     }
 
     /** {@return whether the quorum nodes accept TLS; if so, there is a {@link #trustStore()}} */
@@ -215,13 +225,7 @@ public final class Cluster implements AutoCloseable {
      * @throws IllegalArgumentException if there is no such topic or partition
      */
     public Broker leaderOf(String topic, int partition) {
-        PartitionView view = topic(topic).partition(partition);
-        if (view.leader().isEmpty()) {
-            throw new TestkitException("partition " + topic + "-" + partition + " has no leader: isr=" + view.isr()
-                    + " elr=" + view.elr() + " lastKnownElr=" + view.lastKnownElr() + " leaderEpoch="
-                    + view.leaderEpoch() + "\n" + describe());
-        }
-        return broker(view.leader().getAsInt());
+        return topics.leaderOf(topic, partition);
     }
 
     /**
@@ -265,11 +269,7 @@ public final class Cluster implements AutoCloseable {
      */
     public Session session(long id) {
         engine.requireOpen(KafkaCapability.SESSIONS, "session 0x" + Long.toHexString(id));
-        return engine.ensemble()
-                .session(id)
-                .map(state -> new Session(this, engine, state))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "session 0x" + Long.toHexString(id) + " is not open (expected: one of " + sessions() + ")"));
+        return Session.withId(this, engine, id);
     }
 
     /**

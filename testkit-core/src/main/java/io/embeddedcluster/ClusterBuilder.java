@@ -24,6 +24,7 @@ public final class ClusterBuilder {
     private String quorumConnectString = "";
     private String kafkaVersion = "";
     private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
+    private final List<String> extraListeners = new ArrayList<>();
     private final Map<String, String> users = new LinkedHashMap<>();
     private final Map<String, List<String>> acls = new LinkedHashMap<>();
     private boolean hasHistory;
@@ -105,7 +106,7 @@ public final class ClusterBuilder {
      * @param release {@code 2.8}, {@code 3.3}, {@code 3.6}, {@code 3.9}, or {@code 4.0} to {@code 4.4}, which is the default
      */
     public ClusterBuilder kafkaVersion(String release) {
-        kafkaVersion = release;
+        kafkaVersion = String.valueOf(release); // null is refused as any other unknown release
         return this;
     }
 
@@ -117,6 +118,19 @@ public final class ClusterBuilder {
      */
     public ClusterBuilder security(SecurityProtocol protocol) {
         security = protocol;
+        return this;
+    }
+
+    /**
+     * Gives each broker more ports, for clients that connect in another way than {@link #security} says. {@link Cluster#listener} has their
+     * addresses and settings. All listeners have the same users and certificates.
+     *
+     * @param protocols one for each further listener, none by default; {@link #start()} refuses two listeners with the same protocol
+     */
+    public ClusterBuilder extraListeners(SecurityProtocol... protocols) {
+        for (SecurityProtocol protocol : protocols) {
+            extraListeners.add(protocol.name());
+        }
         return this;
     }
 
@@ -209,7 +223,7 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Gives broker <i>n</i> the port base + n.
+     * Gives broker <i>n</i> the port base + n. Its first extra listener has base + 100 + n, and so on.
      *
      * @param base 0, the default, for random ports; or 1023 to 65,000
      */
@@ -291,7 +305,7 @@ public final class ClusterBuilder {
                 brokerConfig,
                 quorumConfig,
                 kafkaVersion,
-                new ClientAccess(security.name(), users, acls),
+                new ClientAccess(security.name(), extraListeners, users, acls),
                 seed != 0 ? seed : defaultSeed,
                 brokerPortBase,
                 quorumPortBase);

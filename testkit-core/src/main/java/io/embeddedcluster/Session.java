@@ -40,6 +40,14 @@ public final class Session {
         this.timeout = state.timeout();
     }
 
+    static Session withId(Cluster cluster, KafkaEngine engine, long id) {
+        return engine.ensemble()
+                .session(id)
+                .map(state -> new Session(cluster, engine, state))
+                .orElseThrow(() -> new IllegalArgumentException("session 0x" + Long.toHexString(id)
+                        + " is not open (expected: one of " + cluster.sessions() + ")"));
+    }
+
     /** {@return the id, which {@code getSessionId()} of the client also returns} */
     public long id() {
         return id;

@@ -51,6 +51,16 @@ final class TopicViews {
         return found;
     }
 
+    /** Returns the leader of a partition, or throws an exception that shows why there is none. */
+    Broker leaderOf(String topic, int partition) {
+        PartitionView view = cluster.topic(topic).partition(partition);
+        if (view.leader().isEmpty()) {
+            throw cluster.failure("partition " + topic + "-" + partition + " has no leader: isr=" + view.isr() + " elr="
+                    + view.elr() + " lastKnownElr=" + view.lastKnownElr() + " leaderEpoch=" + view.leaderEpoch());
+        }
+        return cluster.broker(view.leader().getAsInt());
+    }
+
     /** {@return a message that the topic does not exist, with the existing topics; empty if it exists, or if no broker answers} */
     String absence(String name) {
         return engine.topics()

@@ -25,12 +25,11 @@ public final class Users {
     }
 
     static Users of(Cluster cluster, KafkaEngine engine) {
-        return new Users(
-                cluster,
-                engine.users()
-                        .orElseThrow(() -> new IllegalStateException(
-                                "the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL)")),
-                engine);
+        return new Users(cluster, engine.users().orElseThrow(Users::missing), engine);
+    }
+
+    static IllegalStateException missing() {
+        return new IllegalStateException("the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL)");
     }
 
     Map<String, String> clientSettings(String name) {

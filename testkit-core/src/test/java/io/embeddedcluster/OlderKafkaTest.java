@@ -110,6 +110,7 @@ class OlderKafkaTest {
         assertThatThrownBy(() -> start("3.5"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("kafkaVersion: 3.5 (expected: one of [2.8, 3.3, 3.6, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])");
+        assertThatThrownBy(() -> start(null)).hasMessageStartingWith("kafkaVersion: null (expected: one of [2.8, ");
         ClusterBuilder builder = Cluster.builder().kafkaVersion("3.9").brokerConfig("transaction.version", "2");
         assertThatThrownBy(builder::start)
                 .isInstanceOf(IllegalArgumentException.class)

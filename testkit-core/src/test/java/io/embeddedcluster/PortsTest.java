@@ -62,6 +62,23 @@ class PortsTest {
     }
 
     @Test
+    void anExtraListenerHasAFixedPortToo() throws IOException {
+        int base = freePort() - 1;
+        ClusterBuilder builder = Cluster.builder().brokerPortBase(base).extraListeners(SecurityProtocol.SASL_PLAINTEXT);
+        try (ServerSocket taken = new ServerSocket(base + 101, 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(builder::start)
+                    .isInstanceOf(TestkitException.class)
+                    .hasMessageContaining("broker-1 cannot take 127.0.0.1:" + taken.getLocalPort());
+        }
+        for (int round = 0; round < 2; round++) {
+            try (Cluster cluster = builder.start()) {
+                assertThat(cluster.listener(SecurityProtocol.SASL_PLAINTEXT).bootstrapServers())
+                        .isEqualTo("127.0.0.1:" + (base + 101));
+            }
+        }
+    }
+
+    @Test
     void thePortOfAStoppedNodeStaysReserved() throws IOException {
         try (Cluster cluster = Cluster.builder().brokers(0).quorum(1).start();
                 ServerSocket other = new ServerSocket()) {

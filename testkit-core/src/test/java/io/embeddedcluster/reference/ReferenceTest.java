@@ -158,6 +158,7 @@ class ReferenceTest {
 
                 Set them with `brokerConfig`.
                 The testkit refuses all other names.
+                Brokers also show the configs of their [listeners](security.md#several-listeners), which a test cannot set.
 
                 %s
                 ## Configs of quorum nodes

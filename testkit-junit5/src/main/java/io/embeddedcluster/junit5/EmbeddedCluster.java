@@ -106,6 +106,12 @@ public @interface EmbeddedCluster {
     SecurityProtocol security() default SecurityProtocol.PLAINTEXT;
 
     /**
+     * {@return the protocols of further listeners, for clients that connect in another way than {@link #security()} says. {@code
+     * cluster.listener(protocol)} has their addresses and settings. Injected clients do not use them.}
+     */
+    SecurityProtocol[] extraListeners() default {};
+
+    /**
      * {@return the users as which clients can log in. If clients must log in and there are no users, the cluster makes one. Injected clients
      * log in as the first user.}
      */

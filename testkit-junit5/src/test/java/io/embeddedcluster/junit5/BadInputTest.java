@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.SecurityProtocol;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.management.ManagementFactory;
@@ -75,6 +76,14 @@ class BadInputTest {
         @Refused("brokers: 33 (expected: 0 to 32)")
         @EmbeddedCluster(brokers = 33)
         void brokersTooMany() {}
+
+        @Refused("kafkaVersion: 5.0 (expected: one of [2.8, 3.3, 3.6, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])")
+        @EmbeddedCluster(kafkaVersion = "5.0")
+        void kafkaVersionUnknown() {}
+
+        @Refused("security: PLAINTEXT, extraListeners: [PLAINTEXT] (expected: each protocol once)")
+        @EmbeddedCluster(extraListeners = SecurityProtocol.PLAINTEXT)
+        void listenerTwice() {}
 
         @Refused("quorum: 0 (expected: 1 to 9)")
         @EmbeddedCluster(quorum = 0)

@@ -58,8 +58,10 @@ import io.embeddedcluster.internal.promise.TopicDeletionAsked;
 import io.embeddedcluster.internal.zookeeper.client.ZkClientSpec;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -134,7 +136,8 @@ public final class BrokerNode {
         watcher = new MetadataWatcher(host, tree);
         DynamicBrokerConfig config = new DynamicBrokerConfig(
                 nodeId, spec.config(), () -> watcher.image().configs().brokers());
-        registrar = new BrokerRegistrar(host, tree, watcher, registration(), spec.proposedClusterId());
+        BrokerRegistration registration = registration();
+        registrar = new BrokerRegistrar(host, tree, watcher, registration, spec.proposedClusterId());
         PartitionStateStore states = new PartitionStateStore(tree, watcher::image, config, rules);
         controller = new Controller(host, tree, watcher, registrar, config, rules, nodeId, observer);
         DelayedOperations delayed = new DelayedOperations(host);
@@ -176,6 +179,7 @@ public final class BrokerNode {
         TransactionVerifier verifier = new TransactionVerifier(watcher::image, peers);
         dispatcher = new RequestDispatcher(host, id -> watcher.image().topic(id).map(TopicImage::name));
         dispatcher.imitate(spec.release());
+        dispatcher.serveListeners(registration.ports());
         credentials = new ScramStore(host, tree, spec.login().users());
         if (!spec.login().mechanisms().isEmpty()) {
             credentials.watch(this::securityRead);
@@ -204,7 +208,7 @@ public final class BrokerNode {
                         controller.elections(),
                         controller.reassignments(),
                         new Peers(host, "broker-" + nodeId + "-forwarding", FORWARDING_TIMEOUT)),
-                new ConfigHandlers(nodeId, config, image, new ConfigAlterer(tree, watcher, config)),
+                new ConfigHandlers(registration, config, image, new ConfigAlterer(tree, watcher, config)),
                 new GroupHandlers(
                         host.clock(),
                         image,
@@ -228,8 +232,11 @@ public final class BrokerNode {
     }
 
     private BrokerRegistration registration() {
-        int port = spec.port() == 0 ? host.network().port() : spec.port();
-        BrokerRegistration registration = BrokerRegistration.of(spec.nodeId(), spec.host(), port, spec.rack());
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        for (int port : host.network().ports()) {
+            ports.put(spec.listeners().get(ports.size()), port);
+        }
+        BrokerRegistration registration = BrokerRegistration.of(spec.nodeId(), spec.host(), ports, spec.rack());
         OptionalLong intactSince = CleanShutdownFile.readAndDelete(host.disk());
         return intactSince.isPresent() ? registration.intactSince(intactSince.getAsLong()) : registration;
     }

@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodeId the node id, not negative
  * @param host the name or address that clients and other brokers connect to
- * @param port the port that they connect to; 0 for the port of the broker's network
+ * @param listeners the security protocol of each port of the broker's network, which is also the name of its listener
  * @param rack the rack, or null
  * @param quorum the addresses of the ZooKeeper ensemble
  * @param config the broker's configs
  * @param release which release clients see
- * @param login how clients must log in
+ * @param login how the clients of listeners with SASL must log in
  * @param proposedClusterId the cluster id that the first broker writes
  */
 public record BrokerSpec(
         int nodeId,
         String host,
-        int port,
+        List<String> listeners,
         @Nullable String rack,
         List<ZkServerAddress> quorum,
         BrokerConfig config,
@@ -31,11 +31,12 @@ public record BrokerSpec(
         LoginRules login,
         String proposedClusterId) {
 
-    /** Checks the node id, and copies the list. */
+    /** Checks the node id, and copies the lists. */
     public BrokerSpec {
         if (nodeId < 0) {
             throw new IllegalArgumentException("node id: " + nodeId + " (expected: 0 or more)");
         }
+        listeners = List.copyOf(listeners);
         quorum = List.copyOf(quorum);
     }
 }

@@ -13,6 +13,7 @@ import io.embeddedcluster.toxiproxy.InJvmToxiproxy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -98,8 +99,9 @@ final class StartCommand implements Callable<Integer> {
             names = "--security",
             paramLabel = "<protocol>",
             defaultValue = "plaintext",
-            description = "How clients connect to brokers: plaintext, ssl, sasl_plaintext or sasl_ssl.")
-    private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
+            description = "How clients connect to brokers: plaintext, ssl, sasl_plaintext or sasl_ssl;"
+                    + " repeatable, for several listeners.")
+    private List<SecurityProtocol> security = new ArrayList<>();
 
     @Option(
             names = "--user",
@@ -118,7 +120,8 @@ final class StartCommand implements Callable<Integer> {
             names = "--broker-port-base",
             paramLabel = "<port>",
             defaultValue = "0",
-            description = "The broker with the id n listens on port + n. The ports are random by default.")
+            description = "The broker with the id n listens on port + n, and each further listener 100 ports higher."
+                    + " The ports are random by default.")
     private int brokerPortBase;
 
     @Option(
@@ -147,7 +150,13 @@ final class StartCommand implements Callable<Integer> {
 
     private List<String> described(Cluster cluster, String toxiproxyUrl) {
         List<String> lines = addresses(cluster, toxiproxyUrl);
-        if (security == SecurityProtocol.SSL || security == SecurityProtocol.SASL_SSL) {
+        if (security.size() > 1) {
+            for (SecurityProtocol protocol : security) {
+                lines.add("listener." + protocol.name().toLowerCase(Locale.ROOT) + "="
+                        + cluster.listener(protocol).bootstrapServers());
+            }
+        }
+        if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
             lines.add("broker.tls.ca=" + cluster.trustStore().pemPath());
         }
         return lines;
@@ -180,7 +189,8 @@ final class StartCommand implements Callable<Integer> {
                 .firstBrokerId(firstBrokerId)
                 .observers(observers)
                 .kafkaVersion(kafkaVersion)
-                .security(security)
+                .security(security.get(0))
+                .extraListeners(security.subList(1, security.size()).toArray(new SecurityProtocol[0]))
                 .seed(options.seed())
                 .brokerPortBase(brokerPortBase)
                 .quorumPortBase(quorumPortBase);

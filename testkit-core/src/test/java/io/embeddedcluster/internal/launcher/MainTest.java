@@ -77,6 +77,8 @@ class MainTest {
             start --engine limitd                => 1 error engine: limitd (expected: one of [limited,
             start --detach-input=maybe           => 2 Invalid value for option '--detach-input'
             start --security tls                 => 2 Invalid value for option '--security'
+            start --security ssl --security ssl  => 1 error security: SSL, extraListeners: [SSL] (expected: each protocol once)
+            start --kafka-version 3.9.1          => 1 error kafkaVersion: 3.9.1 (expected: one of [2.8, 3.3, 3.6, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])
             start --user orders:secret           => 1 error users: [orders], but security: PLAINTEXT
             start --security sasl_ssl --acl orders => 1 error --acl: orders (expected: user:acl
             start --security sasl_ssl --acl orders:read => 1 error ACLs for orders, but there is no such user

@@ -18,8 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,6 +99,29 @@ class StartTest {
         assertThat(ask(in, out, "grant shop write topics")).startsWith("error").contains("(expected: ");
         assertThat(ask(in, out, "grant shop write topic ord*")).isEqualTo("ok");
         assertThat(ask(in, out, "produce orders a coat")).isEqualTo("ok orders-0@0");
+    }
+
+    @Test
+    void namesTheAddressesOfEachListener() throws Exception {
+        Properties keys = new Properties();
+        keys.load(new StringReader(String.join(
+                "\n",
+                readUntilReady(start("--security=plaintext", "--security=ssl").inputReader()))));
+
+        assertThat(keys.getProperty("listener.plaintext")).isNotNull().isEqualTo(keys.getProperty("bootstrap.servers"));
+        try (Admin admin = Admin.create(Map.of(
+                "bootstrap.servers",
+                keys.getProperty("listener.ssl"),
+                "security.protocol",
+                "SSL",
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                keys.getProperty("broker.tls.ca")))) {
+            assertThat(admin.describeCluster().nodes().get())
+                    .extracting(node -> node.host() + ":" + node.port())
+                    .containsExactly(keys.getProperty("listener.ssl"));
+        }
     }
 
     @Test

@@ -85,7 +85,11 @@ public record KafkaClusterSpec(
                 KeyValues.parse("brokerConfig", annotation.brokerConfig()),
                 KeyValues.parse("quorumConfig", annotation.quorumConfig()),
                 annotation.kafkaVersion(),
-                new ClientAccess(annotation.security().name(), passwords(annotation.users()), acls(annotation.users())),
+                new ClientAccess(
+                        annotation.security().name(),
+                        names(annotation.extraListeners()),
+                        passwords(annotation.users()),
+                        acls(annotation.users())),
                 annotation.seed() != 0 ? annotation.seed() : unlessSaid.seed(),
                 0,
                 0);
@@ -122,6 +126,14 @@ public record KafkaClusterSpec(
                 .filter(name -> !name.startsWith("__"))
                 .forEach(cluster::deleteTopic);
         kafka.history().ifPresent(History::clear);
+    }
+
+    private static List<String> names(SecurityProtocol... protocols) {
+        List<String> names = new ArrayList<>();
+        for (SecurityProtocol protocol : protocols) {
+            names.add(protocol.name());
+        }
+        return names;
     }
 
     private static Map<String, String> passwords(User... users) {
@@ -176,6 +188,9 @@ public record KafkaClusterSpec(
                     .defaultSettings(settings);
             if (plan.isQuorumOutside()) {
                 builder.quorumConnectString(plan.quorumConnectString());
+            }
+            for (String listener : plan.access().extraListeners()) {
+                builder.extraListeners(SecurityProtocol.valueOf(listener));
             }
             topics.forEach(builder::topic);
             plan.access().users().forEach(builder::user);

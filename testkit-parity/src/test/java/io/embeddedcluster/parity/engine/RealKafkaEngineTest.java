@@ -7,12 +7,14 @@ import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.CommittedRecord;
+import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
+import io.embeddedcluster.parity.client.OfferedVersions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -99,6 +101,22 @@ class RealKafkaEngineTest {
             consumer.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)));
         }
         assertThat(cluster.coordinatorOf(group)).isEqualTo(cluster.group(group).coordinator());
+    }
+
+    @Test
+    void toolPrintsTheSameVersionsForOurBrokers(Cluster cluster) throws Exception {
+        try (Cluster ours =
+                Cluster.builder().engine("embedded").kafkaVersion("4.4").start()) {
+            assertThat(OfferedVersions.printedFor(ours).ranges())
+                    .containsExactlyEntriesOf(
+                            OfferedVersions.printedFor(cluster).ofServedApis().ranges());
+        }
+    }
+
+    @Test
+    void theOnlyListenerHasTheAddressesOfTheCluster(Cluster cluster) {
+        assertThat(cluster.listener(SecurityProtocol.PLAINTEXT).clientProperties())
+                .isEqualTo(cluster.clientProperties());
     }
 
     @Test

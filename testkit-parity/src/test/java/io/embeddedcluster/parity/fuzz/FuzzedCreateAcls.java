@@ -2,7 +2,7 @@ package io.embeddedcluster.parity.fuzz;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Adds ACLs, although the brokers have no authorizer. */
+/** Adds valid and invalid ACLs of another user, also if the brokers have no authorizer. */
 final class FuzzedCreateAcls extends FuzzedApi {
 
     FuzzedCreateAcls() {

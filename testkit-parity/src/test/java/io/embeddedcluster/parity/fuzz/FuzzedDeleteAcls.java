@@ -2,7 +2,7 @@ package io.embeddedcluster.parity.fuzz;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Deletes ACLs, although the brokers have no authorizer. */
+/** Deletes ACLs, also if the brokers have no authorizer. */
 final class FuzzedDeleteAcls extends FuzzedApi {
 
     FuzzedDeleteAcls() {
@@ -14,5 +14,6 @@ final class FuzzedDeleteAcls extends FuzzedApi {
         field("filters.host_filter", Draw.oneOf(null, "*"));
         field("filters.operation", Draw.oneOf(1, 2, 15));
         field("filters.permission_type", Draw.oneOf(1, 2, 3));
+        unordered("matching_acls");
     }
 }

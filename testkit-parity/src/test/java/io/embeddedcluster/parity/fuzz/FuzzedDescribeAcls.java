@@ -2,7 +2,7 @@ package io.embeddedcluster.parity.fuzz;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Asks for ACLs, although the brokers have no authorizer. */
+/** Asks for ACLs, also if the brokers have no authorizer. */
 final class FuzzedDescribeAcls extends FuzzedApi {
 
     FuzzedDescribeAcls() {
@@ -14,5 +14,6 @@ final class FuzzedDescribeAcls extends FuzzedApi {
         field("host_filter", Draw.oneOf(null, "*"));
         field("operation", Draw.oneOf(1, 2, 15));
         field("permission_type", Draw.oneOf(1, 2, 3));
+        unordered("resources", "acls");
     }
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.parity.fuzz;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -20,6 +22,11 @@ import org.apache.kafka.common.protocol.types.Struct;
 /** Our brokers or the real ones, with one connection to each at a time. */
 final class FuzzedServer implements Closeable {
 
+    /** The user of connections that log in. */
+    static final String USER = "fuzz";
+
+    static final String PASSWORD = "secret";
+
     private static final int PATIENCE_MILLIS = 30_000;
 
     /** Replaces the answer if the broker closes the connection. */
@@ -35,10 +42,17 @@ final class FuzzedServer implements Closeable {
 
     private final List<InetSocketAddress> brokers;
     private final List<Socket> connections = new ArrayList<>();
-    private final Aliases aliases = new Aliases();
+    private final Aliases aliases;
+    private final boolean logsIn;
 
     /** Connects to the brokers in the order of their node ids, which start at 1. */
     FuzzedServer(String addresses) {
+        this(addresses, new Aliases(), false);
+    }
+
+    private FuzzedServer(String addresses, Aliases aliases, boolean logsIn) {
+        this.aliases = aliases;
+        this.logsIn = logsIn;
         this.brokers = List.of(addresses.split(",")).stream()
                 .map(each -> each.split(":"))
                 .map(each -> new InetSocketAddress(each[0], Integer.parseInt(each[1])))
@@ -47,6 +61,11 @@ final class FuzzedServer implements Closeable {
             aliases.of("port", broker.getPort());
             connections.add(new Socket());
         });
+    }
+
+    /** Returns the same brokers at the addresses of another listener, on which each connection logs in as {@link #USER}. */
+    FuzzedServer withLoginAt(String addresses) {
+        return new FuzzedServer(addresses, aliases, true);
     }
 
     /** Sends a request, and waits for its answer. */
@@ -96,8 +115,18 @@ final class FuzzedServer implements Closeable {
             connection.setSoTimeout(PATIENCE_MILLIS);
             connection.connect(brokers.get(broker - 1), PATIENCE_MILLIS);
             connections.set(broker - 1, connection);
+            if (logsIn) {
+                logIn(broker);
+            }
         }
         return connection;
+    }
+
+    private void logIn(int broker) throws IOException {
+        ask(broker, new FuzzedApi(ApiKeys.SASL_HANDSHAKE), 1, Map.of("mechanism", "PLAIN"));
+        ByteBuffer token = StandardCharsets.UTF_8.encode("\0" + USER + "\0" + PASSWORD);
+        assertThat(ask(broker, new FuzzedApi(ApiKeys.SASL_AUTHENTICATE), 0, Map.of("auth_bytes", token)))
+                .containsEntry("error_code", (short) 0);
     }
 
     Map<String, Object> receive(int broker, FuzzedApi api, short version, Map<String, Object> request)

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Random requests from one seed. Our brokers and the real ones get them in the same order. Each story has its own topics, so that stories
@@ -20,6 +21,7 @@ final class Story {
     private final Dice dice;
     private final World world;
     private final Settling settling;
+    private @Nullable RandomUser user;
 
     Story(long seed, List<FuzzedApi> apis, FuzzedServer ours, FuzzedServer real) {
         this.seed = seed;
@@ -29,6 +31,17 @@ final class Story {
         this.dice = new Dice(seed);
         this.world = new World(seed);
         this.settling = new Settling(world, ours, real);
+    }
+
+    /**
+     * Lets a user with random ACLs send the random requests. The story still prepares and awaits everything as an administrator.
+     *
+     * @param onOurs the connections of the user to our brokers
+     * @param onReal the connections of the user to the real brokers
+     */
+    Story sentByUser(FuzzedServer onOurs, FuzzedServer onReal) {
+        user = new RandomUser(onOurs, onReal, new RandomAcls(dice, world, List.of(ours, real)));
+        return this;
     }
 
     /** Sends this many requests. */
@@ -42,8 +55,14 @@ final class Story {
         try {
             for (int number = 1; number <= requests; number++) {
                 Set<String> before = Set.copyOf(world.topics().keySet());
+                if (user != null) {
+                    user.acls().changeSometimes();
+                }
                 Exchange exchange = exchange(number);
                 compared.accept(exchange);
+                if (user != null && RandomAcls.CHANGING.contains(exchange.key())) {
+                    user.acls().awaitChanges();
+                }
                 if (!before.equals(world.topics().keySet())) {
                     settling.awaitTopics();
                 }
@@ -95,10 +114,12 @@ final class Story {
         int broker = scene.broker();
         short version = scene.version();
         Map<String, Object> request = scene.request();
-        ours.send(broker, api, version, request);
-        real.send(broker, api, version, request);
-        Map<String, Object> ourAnswer = ours.receive(broker, api, version, request);
-        Map<String, Object> realAnswer = real.receive(broker, api, version, request);
+        FuzzedServer ourSide = user == null ? ours : user.onOurs();
+        FuzzedServer realSide = user == null ? real : user.onReal();
+        ourSide.send(broker, api, version, request);
+        realSide.send(broker, api, version, request);
+        Map<String, Object> ourAnswer = ourSide.receive(broker, api, version, request);
+        Map<String, Object> realAnswer = realSide.receive(broker, api, version, request);
         if (!realAnswer.containsKey("connection")) {
             api.learn(scene, realAnswer);
             api.normalise(realAnswer, world);
@@ -110,6 +131,9 @@ final class Story {
     }
 
     private void cleanUp() throws IOException {
+        if (user != null) {
+            user.acls().deleteAll();
+        }
         for (int broker = 1; broker <= 2; broker++) {
             for (Alias session : world.sessions(broker).keySet()) {
                 for (FuzzedServer server : List.of(ours, real)) {
@@ -129,4 +153,7 @@ final class Story {
         List.copyOf(world.topics().keySet()).forEach(world::deleted);
         settling.awaitTopics();
     }
+
+    /** The sender of the random requests, if the brokers check rights. */
+    private record RandomUser(FuzzedServer onOurs, FuzzedServer onReal, RandomAcls acls) {}
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.host;
 
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Connects a node to other nodes and to clients. All data travels over a directed {@link Link}.
@@ -11,7 +12,7 @@ import java.nio.ByteBuffer;
  */
 public interface Network {
 
-    /** Accepts streams from clients, on the node's TCP port, and from other nodes. */
+    /** Accepts streams from clients, on the node's TCP ports, and from other nodes. */
     void listen(StreamAcceptor acceptor);
 
     /**
@@ -36,6 +37,11 @@ public interface Network {
 
     /** {@return the TCP port for clients, which stays the same after a restart} */
     int port();
+
+    /** {@return all TCP ports for clients; the first one is {@link #port()}} */
+    default List<Integer> ports() {
+        return List.of(port());
+    }
 
     /** Creates the handlers of new streams. */
     @FunctionalInterface

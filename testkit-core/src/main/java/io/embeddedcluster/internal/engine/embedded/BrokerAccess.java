@@ -21,6 +21,16 @@ import java.util.Optional;
 record BrokerAccess(ClientAccess access, Users users, SaslMechanism mechanism, Optional<TrustStoreFile> trustStore)
         implements ClientUsers {
 
+    /** Returns the settings for the clients of one listener. */
+    BrokerAccess over(String listener) {
+        return new BrokerAccess(access.over(listener), users, mechanism, trustStore);
+    }
+
+    /** {@return the users; empty if no listener has a login} */
+    Optional<ClientUsers> ifAnyUsers() {
+        return access.hasLogin() ? Optional.of(this) : Optional.empty();
+    }
+
     @Override
     public List<String> names() {
         return users.names();
@@ -39,15 +49,19 @@ record BrokerAccess(ClientAccess access, Users users, SaslMechanism mechanism, O
 
     /** {@return the settings of a client that logs in as the first user, if a login is necessary} */
     Map<String, String> clientSettings() {
-        return access.users().entrySet().stream()
-                .findFirst()
-                .map(first ->
-                        settings(first.getKey(), users.password(first.getKey()).orElse(first.getValue())))
-                .orElseGet(this::settingsWithoutUser);
+        if (!access.needsLogin()) {
+            return settingsWithoutUser();
+        }
+        Map.Entry<String, String> first = access.users().entrySet().iterator().next();
+        return settings(first.getKey(), users.password(first.getKey()).orElse(first.getValue()));
     }
 
     @Override
     public Map<String, String> clientSettings(String name) {
+        if (!access.needsLogin()) {
+            throw new IllegalStateException("user " + name + " cannot log in on the listener " + access.protocol()
+                    + " (expected: a listener with SASL, as in cluster.listener(SASL_SSL).clientProperties(user))");
+        }
         return settings(
                 name,
                 users.password(name)

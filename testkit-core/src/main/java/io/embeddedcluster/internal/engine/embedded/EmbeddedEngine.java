@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.kafka.ClientListener;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
@@ -145,8 +146,18 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public Optional<ClientUsers> users() {
-        BrokerAccess access = running.access();
-        return access.access().needsLogin() ? Optional.of(access) : Optional.empty();
+        return running.access().ifAnyUsers();
+    }
+
+    @Override
+    public List<ClientListener> listeners() {
+        List<ClientListener> listeners = new ArrayList<>();
+        for (String protocol : running.access().access().listeners()) {
+            BrokerAccess access = running.access().over(protocol);
+            listeners.add(new ClientListener(
+                    protocol, running.brokerAddresses(listeners.size()), access.clientSettings(), access.ifAnyUsers()));
+        }
+        return listeners;
     }
 
     @Override

@@ -237,9 +237,17 @@ final class NodeSpecs {
                         .<ZkServerAddress>map(ZkServerAddress.Node::new)
                         .toList();
         BrokerConfig config = brokerConfigs.of(id);
-        LoginRules login = plan.access().needsLogin() ? LoginRules.of(users, config, release) : LoginRules.NONE;
-        BrokerSpec spec =
-                new BrokerSpec(id, LiveNodes.ADDRESS, 0, config.rack(), servers, config, release, login, clusterId);
+        LoginRules login = plan.access().hasLogin() ? LoginRules.of(users, config, release) : LoginRules.NONE;
+        BrokerSpec spec = new BrokerSpec(
+                id,
+                LiveNodes.ADDRESS,
+                plan.access().listeners(),
+                config.rack(),
+                servers,
+                config,
+                release,
+                login,
+                clusterId);
         return new BrokerNode(host, spec, observers);
     }
 }

@@ -109,7 +109,7 @@ public final class RunningCluster {
 
     private void boot() {
         int firstLeader = specs.firstLeader();
-        if (specs.quorumTakesTls() || plan.access().needsTls()) {
+        if (specs.quorumTakesTls() || plan.access().hasTls()) {
             trustStore = TrustStoreFile.write();
         }
         for (int id = 1; id <= plan.quorumNodes(); id++) {
@@ -119,10 +119,10 @@ public final class RunningCluster {
             brokers.put(id, brokerSlot(id));
         }
         if (specs.quorumTakesTls()) {
-            quorum.forEach(node -> node.useTls(TlsPolicy.ACCEPTED));
+            quorum.forEach(node -> node.useTls(0, TlsPolicy.ACCEPTED));
         }
-        if (plan.access().needsTls()) {
-            brokers.values().forEach(node -> node.useTls(TlsPolicy.REQUIRED));
+        for (int id : plan.brokerIds()) {
+            prepareListeners(id);
         }
         // The first leader stands for election as soon as it starts. The other nodes must be there to vote for it, so
         // they start before it.
@@ -170,6 +170,19 @@ public final class RunningCluster {
         return new BrokerProgram(broker);
     }
 
+    /** Gives a broker the ports of the extra listeners, and TLS on each port that needs it. */
+    private void prepareListeners(int id) {
+        List<String> listeners = plan.access().listeners();
+        for (int index = 0; index < listeners.size(); index++) {
+            if (index > 0) {
+                live.addPort(broker(id), port(plan.brokerPortBase(), id + index * ClusterPlan.LISTENER_PORT_DISTANCE));
+            }
+            if (plan.access().over(listeners.get(index)).needsTls()) {
+                broker(id).useTls(index, TlsPolicy.REQUIRED);
+            }
+        }
+    }
+
     private NodeSlot<QuorumProgram> quorumSlot(int id) {
         return live.add(
                 QuorumName.of(id),
@@ -204,7 +217,7 @@ public final class RunningCluster {
         return startAdded(added, () -> quorum.remove(added), () -> {
             sessions.joins(added);
             if (specs.quorumTakesTls()) {
-                added.useTls(TlsPolicy.ACCEPTED);
+                added.useTls(0, TlsPolicy.ACCEPTED);
             }
             added.start();
             live.await(added.name() + " follows the ensemble", () -> serves(added) && isFollower(added.name()));
@@ -221,9 +234,7 @@ public final class RunningCluster {
         NodeSlot<BrokerProgram> added = brokerSlot(id);
         brokers.put(id, added);
         return startAdded(added, () -> brokers.remove(id), () -> {
-            if (plan.access().needsTls()) {
-                added.useTls(TlsPolicy.REQUIRED);
-            }
+            prepareListeners(id);
             added.start();
             live.await(
                     added.name() + " is registered",
@@ -282,6 +293,14 @@ public final class RunningCluster {
 
     private static String address(NodeSlot<?> slot) {
         return slot.address().getHostString() + ":" + slot.address().getPort();
+    }
+
+    /** Returns {@code host:port} of each broker for the listener with this index. A broker that is being added may have no such port yet. */
+    List<String> brokerAddresses(int listenerIndex) {
+        return brokers.values().stream()
+                .flatMap(slot -> slot.addresses().stream().skip(listenerIndex).limit(1))
+                .map(address -> address.getHostString() + ":" + address.getPort())
+                .toList();
     }
 
     /** Compares ports, because brokers of another cluster may be registered in an outside quorum with the same ids. */

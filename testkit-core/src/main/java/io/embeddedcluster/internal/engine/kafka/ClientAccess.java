@@ -5,27 +5,31 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How clients connect to brokers. Brokers always reach one another without TLS and without a login.
  *
  * @param protocol PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, as for Kafka's {@code security.protocol}
+ * @param extraListeners the protocols of further listeners, each with its own port
  * @param users the passwords of the users; the key is the name. Without one, a protocol with a login has a user of its own
  * @param acls the ACLs at the start, as in {@code read topic orders}; the key is the name of a user. If there is one, brokers check rights
  */
-public record ClientAccess(String protocol, Map<String, String> users, Map<String, List<String>> acls) {
+public record ClientAccess(
+        String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls) {
 
     private static final String NO_SECURITY = "PLAINTEXT";
     private static final List<String> PROTOCOLS = List.of(NO_SECURITY, "SSL", "SASL_PLAINTEXT", "SASL_SSL");
     private static final Map<String, String> ONLY_USER = Map.of("client", "client-secret");
 
     /** Clients connect without TLS, and need no login. */
-    public static final ClientAccess OPEN = new ClientAccess(NO_SECURITY, Map.of(), Map.of());
+    public static final ClientAccess OPEN = new ClientAccess(NO_SECURITY, List.of(), Map.of(), Map.of());
 
     /** Copies the users. {@link Engines#start} checks them. */
     public ClientAccess {
-        users = needsLogin(protocol) && users.isEmpty()
+        extraListeners = List.copyOf(extraListeners);
+        users = hasLogin(protocol, extraListeners) && users.isEmpty()
                 ? ONLY_USER
                 : Collections.unmodifiableMap(new LinkedHashMap<>(users));
         acls = Collections.unmodifiableMap(new LinkedHashMap<>(acls));
@@ -33,6 +37,34 @@ public record ClientAccess(String protocol, Map<String, String> users, Map<Strin
 
     private static boolean needsLogin(String protocol) {
         return protocol.startsWith("SASL_");
+    }
+
+    private static boolean hasLogin(String protocol, List<String> extraListeners) {
+        return needsLogin(protocol) || extraListeners.contains("SASL_PLAINTEXT") || extraListeners.contains("SASL_SSL");
+    }
+
+    /** {@return whether the clients of any listener must log in} */
+    public boolean hasLogin() {
+        return hasLogin(protocol, extraListeners);
+    }
+
+    /** {@return whether the clients of any listener must use TLS} */
+    public boolean hasTls() {
+        return needsTls() || extraListeners.contains("SSL") || extraListeners.contains("SASL_SSL");
+    }
+
+    /** {@return the protocols of all listeners; {@link #protocol} is the first one} */
+    public List<String> listeners() {
+        List<String> listeners = new ArrayList<>(extraListeners);
+        listeners.add(0, protocol);
+        return listeners;
+    }
+
+    /** Returns how the clients of one of the {@link #listeners} connect. */
+    public ClientAccess over(String listener) {
+        List<String> others = listeners();
+        others.remove(listener);
+        return new ClientAccess(listener, others, users, acls);
     }
 
     /** {@return whether clients must log in} */
@@ -69,7 +101,11 @@ public record ClientAccess(String protocol, Map<String, String> users, Map<Strin
         if (!PROTOCOLS.contains(protocol)) {
             throw new IllegalArgumentException("security: " + protocol + " (expected: one of " + PROTOCOLS + ")");
         }
-        if (!needsLogin() && !users.isEmpty()) {
+        if (new TreeSet<>(listeners()).size() <= extraListeners.size()) {
+            throw new IllegalArgumentException("security: " + protocol + ", extraListeners: " + extraListeners
+                    + " (expected: each protocol once)");
+        }
+        if (!hasLogin() && !users.isEmpty()) {
             throw new IllegalArgumentException("users: " + users.keySet() + ", but security: " + protocol
                     + " (expected: SASL_PLAINTEXT or SASL_SSL if there are users)");
         }

@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
  * @param kafkaVersion the release of Kafka that clients see; empty for the one that the engine has
  * @param access how clients connect to the brokers
  * @param seed the seed of all random numbers; 0 for a random seed
- * @param brokerPortBase broker n listens on port base + n; 0 for random ports
+ * @param brokerPortBase broker n listens on port base + n, and each further listener {@value #LISTENER_PORT_DISTANCE} ports higher; 0 for
+ *     random ports
  * @param quorumPortBase quorum node n listens on port base + n; 0 for random ports
  */
 public record ClusterPlan(
@@ -51,6 +52,9 @@ public record ClusterPlan(
 
     /** The largest number of quorum nodes without a vote in one cluster. */
     public static final int MAX_OBSERVERS = 9;
+
+    /** The distance between the fixed ports of two listeners of a broker. */
+    public static final int LISTENER_PORT_DISTANCE = 100;
 
     /**
      * The session timeout of brokers on an outside quorum. An outside quorum does not compensate for pauses of this JVM, so the sessions
@@ -93,6 +97,9 @@ public record ClusterPlan(
         requirePortBase("brokerPortBase", brokerPortBase);
         requirePortBase("quorumPortBase", quorumPortBase);
         requireApart(brokers, quorum + observers, brokerPortBase + firstBrokerId - 1, quorumPortBase);
+        if (brokerPortBase != 0) {
+            requirePortsOfExtraListeners();
+        }
         requireValues("brokerConfig", brokerConfig);
         requireValues("quorumConfig", quorumConfig);
         access.requireValid();
@@ -107,10 +114,29 @@ public record ClusterPlan(
             throw new IllegalArgumentException("brokers: 0, but security: " + access.protocol()
                     + " (expected: at least 1 broker, or no security; for the quorum, see client.portUnification)");
         }
+        if (brokers == 0 && !access.extraListeners().isEmpty()) {
+            throw new IllegalArgumentException("brokers: 0, but extraListeners: " + access.extraListeners()
+                    + " (expected: at least 1 broker, or no extra listeners)");
+        }
         for (Topic topic : topics) {
             if (topic.replicationFactor() > brokers) {
                 throw new IllegalArgumentException("topic " + topic.name() + ": replicationFactor: "
                         + topic.replicationFactor() + " (expected: 1 to " + brokers + ", the number of brokers)");
+            }
+        }
+    }
+
+    private void requirePortsOfExtraListeners() {
+        int base = brokerPortBase;
+        for (String listener : access.extraListeners()) {
+            base += LISTENER_PORT_DISTANCE;
+            int first = base + firstBrokerId;
+            boolean isShared = first <= quorumPortBase + quorumNodes() && quorumPortBase + 1 < first + brokers;
+            if (base > MAX_PORT_BASE || isShared) {
+                throw new IllegalArgumentException(
+                        "brokerPortBase: " + brokerPortBase + " gives the listener " + listener
+                                + " the port base " + base + " (expected: at most " + MAX_PORT_BASE
+                                + ", and other ports than those of the quorum nodes)");
             }
         }
     }

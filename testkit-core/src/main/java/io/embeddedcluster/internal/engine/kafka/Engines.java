@@ -85,6 +85,11 @@ public final class Engines {
             throw new IllegalArgumentException("security: " + plan.access().protocol()
                     + " (expected: none, because only the engine " + EMBEDDED + " makes certificates and users)");
         }
+        if (!plan.access().extraListeners().isEmpty() && !name.equals(EMBEDDED)) {
+            throw new IllegalArgumentException(
+                    "extraListeners: " + plan.access().extraListeners() + " (expected: none, because only the engine "
+                            + EMBEDDED + " has several listeners)");
+        }
         for (String config : plan.brokerConfig().keySet()) {
             if (config.endsWith(AuthorizerConfig.CLASS_NAME) && !name.equals(EMBEDDED)) {
                 throw new IllegalArgumentException("brokerConfig: " + config

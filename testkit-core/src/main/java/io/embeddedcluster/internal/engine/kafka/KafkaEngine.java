@@ -4,6 +4,7 @@ import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeControl;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,6 +56,16 @@ public interface KafkaEngine extends Engine {
     /** {@return the users as which clients log in; empty if clients need no login, or if the users are outside of the testkit} */
     default Optional<ClientUsers> users() {
         return Optional.empty();
+    }
+
+    /** {@return the listeners of the brokers; the first one has the addresses of {@link #brokers()}} */
+    default List<ClientListener> listeners() {
+        Map<String, String> settings = clientSettings();
+        return List.of(new ClientListener(
+                settings.getOrDefault("security.protocol", "PLAINTEXT").toUpperCase(Locale.ROOT),
+                brokers().stream().map(NodeControl::address).toList(),
+                settings,
+                users()));
     }
 
     /** {@return the ACLs of the users; empty if the brokers check no rights} */

@@ -54,7 +54,7 @@ final class RelayedExchanges {
                         new BrokerSpec(
                                 0,
                                 "127.0.0.1",
-                                0,
+                                List.of("PLAINTEXT"),
                                 null,
                                 nowhere,
                                 BrokerConfig.DEFAULTS,

@@ -40,6 +40,11 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         SortedMap<Integer, Map<String, String>> ofEach = new TreeMap<>();
         ids.forEach(id -> ofEach.put(id, new TreeMap<>(ofAll)));
         config.forEach((key, value) -> {
+            if (key.endsWith(ListenerConfigs.LISTENERS) || key.endsWith(ListenerConfigs.PROTOCOLS)) {
+                throw new IllegalArgumentException(
+                        "brokerConfig: " + key + "=" + value
+                                + " (expected: none, because security and extraListeners decide which listeners the brokers have)");
+            }
             Matcher ofOne = OF_ONE.matcher(key);
             if (ofOne.matches()) {
                 Map<String, String> its = ofEach.get(Integer.valueOf(ofOne.group(1)));

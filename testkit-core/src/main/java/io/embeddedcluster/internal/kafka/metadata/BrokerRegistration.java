@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.metadata;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodeId the broker's node id
  * @param host the address for clients and other brokers
- * @param port the port for clients and other brokers
+ * @param ports the port of each listener, in the order of the listeners; the key is the name of the listener
  * @param rack the broker's rack, or null
  * @param isShuttingDown whether the broker has begun a controlled shutdown; it is then neither elected nor added to an ISR
  * @param brokerEpoch the zxid that created the registration: higher for each new registration of the same broker
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record BrokerRegistration(
         int nodeId,
         String host,
-        int port,
+        Map<String, Integer> ports,
         @Nullable String rack,
         boolean isShuttingDown,
         long brokerEpoch,
@@ -26,18 +29,34 @@ public record BrokerRegistration(
     /** A zxid that is not known yet. */
     public static final long UNKNOWN = -1;
 
+    /** Copies the ports. */
+    public BrokerRegistration {
+        ports = Collections.unmodifiableMap(new LinkedHashMap<>(ports));
+    }
+
     /** Returns a registration of a broker that is not shutting down, without its epochs. */
-    public static BrokerRegistration of(int nodeId, String host, int port, @Nullable String rack) {
-        return new BrokerRegistration(nodeId, host, port, rack, false, UNKNOWN, UNKNOWN);
+    public static BrokerRegistration of(int nodeId, String host, Map<String, Integer> ports, @Nullable String rack) {
+        return new BrokerRegistration(nodeId, host, ports, rack, false, UNKNOWN, UNKNOWN);
+    }
+
+    /** {@return the port of the first listener} */
+    public int port() {
+        return ports.values().iterator().next();
+    }
+
+    /** Returns the port of a listener. Only a broker of another cluster can lack the listener; then this is its first port. */
+    public int portOf(String listener) {
+        Integer port = ports.get(listener);
+        return port == null ? port() : port;
     }
 
     /** Returns this registration with the mark of a controlled shutdown. */
     public BrokerRegistration shuttingDown() {
-        return new BrokerRegistration(nodeId, host, port, rack, true, brokerEpoch, intactSince);
+        return new BrokerRegistration(nodeId, host, ports, rack, true, brokerEpoch, intactSince);
     }
 
     /** Returns this registration with another {@link #intactSince()}. */
     public BrokerRegistration intactSince(long since) {
-        return new BrokerRegistration(nodeId, host, port, rack, isShuttingDown, brokerEpoch, since);
+        return new BrokerRegistration(nodeId, host, ports, rack, isShuttingDown, brokerEpoch, since);
     }
 }

@@ -37,6 +37,7 @@ public final class KafkaConnection implements StreamHandler {
     private final Consumer<KafkaConnection> onEnd;
     private final RequestMemory.Share memory;
     private final KafkaFrameDecoder received;
+    private final String listener;
     private final ClientLogin login;
     private long lastActivityNanos;
     private ClientSoftware software = ClientSoftware.UNKNOWN;
@@ -66,7 +67,8 @@ public final class KafkaConnection implements StreamHandler {
         this.onEnd = onEnd;
         this.memory = memory.share(this::serveNext);
         received = new KafkaFrameDecoder(maxRequestBytes, this.memory::take);
-        login = dispatcher.newLogin(stream.isInternal());
+        listener = dispatcher.listenerOf(stream);
+        login = dispatcher.newLogin(listener, stream.isInternal());
         lastActivityNanos = host.clock().nanos();
     }
 
@@ -122,6 +124,10 @@ public final class KafkaConnection implements StreamHandler {
 
     boolean isInternal() {
         return stream.isInternal();
+    }
+
+    String listener() {
+        return listener;
     }
 
     ClientLogin login() {

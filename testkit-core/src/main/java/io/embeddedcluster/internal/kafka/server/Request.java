@@ -123,6 +123,11 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         return context;
     }
 
+    /** {@return the name of the listener that the request came over; the response names the ports of this listener} */
+    public String listener() {
+        return pending.connection().listener();
+    }
+
     /** {@return the login of the client on this connection} */
     public ClientLogin login() {
         return pending.connection().login();

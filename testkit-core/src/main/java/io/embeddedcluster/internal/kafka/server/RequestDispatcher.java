@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.kafka.server;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.kafka.acl.Authorizer;
 import io.embeddedcluster.internal.kafka.acl.Caller;
 import io.embeddedcluster.internal.kafka.acl.Rights;
@@ -39,12 +40,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestDispatcher {
 
+    private static final String PLAINTEXT = "PLAINTEXT";
+
     private final Host host;
     private final Function<Uuid, Optional<String>> topicNames;
     private final RefusalJournal refusals;
     private final Map<ApiKey, RequestHandler<?, ?>> handlers = new EnumMap<>(ApiKey.class);
     private final RandomGenerator loginRandom;
     private KafkaRelease release = KafkaRelease.NEWEST;
+    private Map<String, Integer> listeners = Map.of();
     private LoginRules loginRules = LoginRules.NONE;
     private @Nullable Authorizer authorizer;
     private @Nullable ExchangeObserver observer;
@@ -78,7 +82,27 @@ public final class RequestDispatcher {
         release = older;
     }
 
-    /** Demands that the clients of later connections log in. Other brokers need no login. */
+    /**
+     * Names the listeners of the broker. Without this call, each client uses the listener PLAINTEXT.
+     *
+     * @param ports the port of each listener; the key is its security protocol, which is also its name
+     */
+    public void serveListeners(Map<String, Integer> ports) {
+        listeners = ports;
+    }
+
+    /** Returns the name of the listener that has accepted a connection. */
+    String listenerOf(Stream stream) {
+        String address = stream.localAddress();
+        for (Map.Entry<String, Integer> listener : listeners.entrySet()) {
+            if (address.endsWith(":" + listener.getValue())) {
+                return listener.getKey();
+            }
+        }
+        return PLAINTEXT;
+    }
+
+    /** Demands that the clients of listeners with SASL log in on later connections. Other brokers need no login. */
     public void requireLogin(LoginRules rules) {
         loginRules = rules;
     }
@@ -122,8 +146,9 @@ public final class RequestDispatcher {
                 request.api().name()));
     }
 
-    ClientLogin newLogin(boolean isInternal) {
-        return new ClientLogin(isInternal ? LoginRules.NONE : loginRules, host.clock(), loginRandom);
+    ClientLogin newLogin(String listener, boolean isInternal) {
+        boolean needsLogin = !isInternal && listener.startsWith("SASL_");
+        return new ClientLogin(needsLogin ? loginRules : LoginRules.NONE, host.clock(), loginRandom);
     }
 
     /** {@return the release that clients see} */

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  */
 public final class ZnodeJson {
 
+    private static final String PLAINTEXT = "PLAINTEXT";
     private static final String ADDING = "adding_replicas";
     private static final String REMOVING = "removing_replicas";
     private static final String INTACT_SINCE = "intact_since";
@@ -40,18 +41,20 @@ public final class ZnodeJson {
 
     /** Writes {@code /brokers/ids/N}, version 5. */
     public static String broker(BrokerRegistration broker, long wallMillis) {
-        String security = "PLAINTEXT";
         JsonObject json = new JsonObject();
         json.add("features", new JsonObject());
         JsonObject listeners = new JsonObject();
-        listeners.addProperty(security, security);
-        json.add("listener_security_protocol_map", listeners);
         JsonArray endpoints = new JsonArray();
-        endpoints.add(security + "://" + broker.host() + ":" + broker.port());
+        for (String listener : broker.ports().keySet()) {
+            listeners.addProperty(listener, listener);
+            endpoints.add(listener + "://" + broker.host() + ":" + broker.portOf(listener));
+        }
+        json.add("listener_security_protocol_map", listeners);
         json.add("endpoints", endpoints);
         json.addProperty("jmx_port", -1);
-        json.addProperty("port", broker.port());
-        json.addProperty("host", broker.host());
+        // These fields are for programs that know only plaintext.
+        json.addProperty("port", broker.ports().getOrDefault(PLAINTEXT, -1));
+        json.addProperty("host", broker.ports().containsKey(PLAINTEXT) ? broker.host() : null);
         json.addProperty("version", 5);
         json.addProperty("timestamp", Long.toString(wallMillis));
         if (broker.rack() != null) {
@@ -66,22 +69,36 @@ public final class ZnodeJson {
         return json.toString();
     }
 
-    /** Reads {@code /brokers/ids/N}, any version. All versions have the top-level host and port. */
+    /** Reads {@code /brokers/ids/N}, version 2 or later. The host is that of the first listener. */
     public static BrokerRegistration broker(int nodeId, StoredZnode znode) {
         return parse("registration of broker " + nodeId, znode.text(), json -> {
             JsonElement rack = json.get("rack");
             JsonElement leaving = json.get("shutting_down");
             JsonElement intactSince = json.get(INTACT_SINCE);
+            JsonArray endpoints = json.getAsJsonArray("endpoints");
+            String first = endpoints.get(0).getAsString();
             return new BrokerRegistration(
                     nodeId,
-                    json.get("host").getAsString(),
-                    json.get("port").getAsInt(),
+                    first.substring(first.indexOf("://") + "://".length(), first.lastIndexOf(':')),
+                    ports(endpoints),
                     rack == null || rack.isJsonNull() ? null : rack.getAsString(),
                     leaving != null && leaving.getAsBoolean(),
                     znode.createdZxid(),
                     // A later zxid comes from another ensemble, which this broker's disk has outlived.
                     intactSince == null ? znode.createdZxid() : Math.min(intactSince.getAsLong(), znode.createdZxid()));
         });
+    }
+
+    /** Reads endpoints such as {@code SSL://localhost:9093}. */
+    private static Map<String, Integer> ports(JsonArray endpoints) {
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        for (JsonElement element : endpoints) {
+            String endpoint = element.getAsString();
+            ports.put(
+                    endpoint.substring(0, endpoint.indexOf("://")),
+                    Integer.valueOf(endpoint.substring(endpoint.lastIndexOf(':') + 1)));
+        }
+        return ports;
     }
 
     /** Writes {@code /controller}, version 2. */
@@ -359,6 +376,7 @@ public final class ZnodeJson {
                 | IllegalArgumentException
                 | UnsupportedOperationException
                 | ClassCastException
+                | IndexOutOfBoundsException
                 | NullPointerException e) {
             throw new ZnodeFormatException(what, text, e);
         }

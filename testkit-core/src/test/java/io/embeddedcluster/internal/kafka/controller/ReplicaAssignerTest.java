@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -106,6 +107,6 @@ final class ReplicaAssignerTest {
     }
 
     private static BrokerRegistration in(@Nullable String rack, int nodeId) {
-        return BrokerRegistration.of(nodeId, "127.0.0.1", 9092, rack);
+        return BrokerRegistration.of(nodeId, "127.0.0.1", Map.of("PLAINTEXT", 9092), rack);
     }
 }

@@ -27,7 +27,8 @@ final class HostedReplicasFixture {
     /** Returns the metadata of a cluster in which these brokers are registered. */
     static MetadataImage image(List<Integer> alive, Map<String, TopicImage> topics, TopicDeletions deletions) {
         TreeMap<Integer, BrokerRegistration> brokers = new TreeMap<>();
-        alive.forEach(id -> brokers.put(id, new BrokerRegistration(id, "localhost", 9092, null, false, 10, 10)));
+        alive.forEach(id -> brokers.put(
+                id, new BrokerRegistration(id, "localhost", Map.of("PLAINTEXT", 9092), null, false, 10, 10)));
         return MetadataImage.of(
                 "c", 1, 1, brokers, new TreeMap<>(topics), DynamicConfigs.NONE, new TreeSet<>(), deletions);
     }

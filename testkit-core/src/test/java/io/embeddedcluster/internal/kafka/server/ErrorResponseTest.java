@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.kafka.handler.records.OffsetForLeaderEpochHan
 import io.embeddedcluster.internal.kafka.handler.records.ProduceHandler;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.wire.Content;
 import io.embeddedcluster.internal.kafka.wire.MessagePair;
@@ -61,7 +62,11 @@ class ErrorResponseTest {
                                 null,
                                 null,
                                 null),
-                        new ConfigHandlers(1, null, null, null),
+                        new ConfigHandlers(
+                                BrokerRegistration.of(1, "127.0.0.1", Map.of("PLAINTEXT", 9092), null),
+                                null,
+                                null,
+                                null),
                         new GroupHandlers(null, null, null, null, null, null, null, null),
                         new TransactionHandlers(null, null, null, null, null, null, null, null, null))
                 .forEach(group -> group.registerOn(others));

@@ -120,7 +120,7 @@ final class BrokerWorld {
             BrokerSpec spec = new BrokerSpec(
                     broker.nodeId(),
                     "127.0.0.1",
-                    0,
+                    List.of("PLAINTEXT"),
                     null,
                     quorum.stream()
                             .<ZkServerAddress>map(ZkServerAddress.Node::new)

@@ -15,6 +15,7 @@ import io.embeddedcluster.internal.observer.NodeObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -36,7 +37,11 @@ public class MetadataBroker {
         BrokerRules rules = new BrokerRules();
         watcher = new MetadataWatcher(host, tree);
         registrar = new BrokerRegistrar(
-                host, tree, watcher, BrokerRegistration.of(nodeId, "127.0.0.1", 9090 + nodeId, null), "cluster-a");
+                host,
+                tree,
+                watcher,
+                BrokerRegistration.of(nodeId, "127.0.0.1", Map.of("PLAINTEXT", 9090 + nodeId), null),
+                "cluster-a");
         states = new PartitionStateStore(tree, watcher::image, () -> config, rules);
         controller = new Controller(
                 host, tree, watcher, registrar, () -> config, rules, nodeId, new NodeObserver(host, List.of()));

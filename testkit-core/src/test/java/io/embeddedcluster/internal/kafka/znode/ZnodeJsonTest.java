@@ -21,7 +21,7 @@ final class ZnodeJsonTest {
 
     @Test
     void brokerIsVersionFive() {
-        BrokerRegistration broker = BrokerRegistration.of(1, "127.0.0.1", 9092, null);
+        BrokerRegistration broker = BrokerRegistration.of(1, "127.0.0.1", Map.of("PLAINTEXT", 9092), null);
 
         String json = ZnodeJson.broker(broker, 1_700_000_000_000L);
 
@@ -30,25 +30,37 @@ final class ZnodeJsonTest {
                         + "\"endpoints\":[\"PLAINTEXT://127.0.0.1:9092\"],\"jmx_port\":-1,\"port\":9092,"
                         + "\"host\":\"127.0.0.1\",\"version\":5,\"timestamp\":\"1700000000000\"}");
         assertThat(ZnodeJson.broker(1, znode(json, 77)))
-                .isEqualTo(new BrokerRegistration(1, "127.0.0.1", 9092, null, false, 77, 77));
+                .isEqualTo(new BrokerRegistration(1, "127.0.0.1", Map.of("PLAINTEXT", 9092), null, false, 77, 77));
+    }
+
+    @Test
+    void brokerWithoutPlaintextHasNoAddressAtTheTopLevel() {
+        String json = ZnodeJson.broker(BrokerRegistration.of(1, "127.0.0.1", Map.of("SSL", 9093), null), 5);
+
+        assertThat(json)
+                .contains("{\"SSL\":\"SSL\"},\"endpoints\":[\"SSL://127.0.0.1:9093\"]", "\"port\":-1,\"host\":null");
+        assertThat(ZnodeJson.broker(1, znode(json, 7)))
+                .isEqualTo(new BrokerRegistration(1, "127.0.0.1", Map.of("SSL", 9093), null, false, 7, 7));
     }
 
     @Test
     void brokerHasItsRackAndItsShutdown() {
-        BrokerRegistration broker =
-                BrokerRegistration.of(2, "127.0.0.1", 9093, "a").shuttingDown();
+        BrokerRegistration broker = BrokerRegistration.of(2, "127.0.0.1", Map.of("PLAINTEXT", 9093), "a")
+                .shuttingDown();
 
         String json = ZnodeJson.broker(broker, 5);
 
         assertThat(json).endsWith("\"timestamp\":\"5\",\"rack\":\"a\",\"shutting_down\":true}");
         assertThat(ZnodeJson.broker(2, znode(json, 9)))
-                .isEqualTo(new BrokerRegistration(2, "127.0.0.1", 9093, "a", true, 9, 9));
+                .isEqualTo(new BrokerRegistration(2, "127.0.0.1", Map.of("PLAINTEXT", 9093), "a", true, 9, 9));
     }
 
     @Test
     void brokerHasTheTimeSinceWhichItsLogsAreIntact() {
         String json = ZnodeJson.broker(
-                BrokerRegistration.of(2, "127.0.0.1", 9093, null).intactSince(7), 5);
+                BrokerRegistration.of(2, "127.0.0.1", Map.of("PLAINTEXT", 9093), null)
+                        .intactSince(7),
+                5);
 
         assertThat(json).endsWith("\"timestamp\":\"5\",\"intact_since\":7}");
         assertThat(ZnodeJson.broker(2, znode(json, 9)).intactSince()).isEqualTo(7);
@@ -63,7 +75,8 @@ final class ZnodeJsonTest {
                 + "\"port\":9093,\"version\":5}";
 
         assertThat(ZnodeJson.broker(3, znode(json, 4)))
-                .isEqualTo(new BrokerRegistration(3, "h", 9093, null, false, 4, 4));
+                .isEqualTo(
+                        new BrokerRegistration(3, "h", Map.of("CLIENT", 9092, "REPLICATION", 9093), null, false, 4, 4));
     }
 
     @Test

@@ -97,7 +97,21 @@ public final class LiveNodes implements AutoCloseable {
         }
     }
 
-    /** Ends a node and frees its port. */
+    /**
+     * Reserves one more port for the clients of a node that has not started yet. Faults treat all ports of a node alike.
+     *
+     * @param port the port, or 0 for any free port
+     * @throws EngineException if the port is taken
+     */
+    public void addPort(NodeSlot<?> slot, int port) {
+        try {
+            machines.addPort(slot.name(), port);
+        } catch (UncheckedIOException e) {
+            throw new EngineException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Ends a node and frees its ports. */
     public void remove(NodeSlot<?> slot) {
         slots.remove(slot);
         machines.remove(slot.name());

@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.host.live.TlsPolicy;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +90,11 @@ public final class NodeSlot<P extends NodeProgram> {
         return machine.address();
     }
 
+    /** {@return the addresses of all ports for clients; the first one is {@link #address()}} */
+    public List<InetSocketAddress> addresses() {
+        return machine.addresses();
+    }
+
     /** {@return the node's edge, whether the node runs or not} */
     public Edge edge() {
         return machine.edge();
@@ -113,9 +119,9 @@ public final class NodeSlot<P extends NodeProgram> {
         return machine.slowDown(factor);
     }
 
-    /** Decides whether clients of the node use TLS, from its next start. */
-    public void useTls(TlsPolicy policy) {
-        machine.useTls(policy);
+    /** Decides whether the clients of the port with this position in {@link #addresses()} use TLS, from the next start of the node. */
+    public void useTls(int portIndex, TlsPolicy policy) {
+        machine.useTls(portIndex, policy);
     }
 
     boolean hasCertificate() {

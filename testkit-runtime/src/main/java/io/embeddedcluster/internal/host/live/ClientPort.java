@@ -5,10 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The TCP port of one run of a node. It accepts, refuses or ignores clients as the {@link AcceptPolicy} of the machine says.
+ * The TCP ports of one run of a node. They accept, refuse or ignore clients as the {@link AcceptPolicy} of the machine says.
  *
  * <p>Threading: the machine's event loop.
  */
@@ -22,7 +21,7 @@ final class ClientPort {
     private final LiveMachine machine;
     private final LiveHost host;
     private final List<SocketChannel> filling = new ArrayList<>();
-    private @Nullable Listener listener;
+    private final List<Listener> listeners = new ArrayList<>();
     private boolean isReading;
 
     ClientPort(LiveMachine machine, LiveHost host) {
@@ -31,32 +30,38 @@ final class ClientPort {
     }
 
     /**
-     * Opens the port. Clients wait until {@link #reading} is called.
+     * Opens the ports. Clients wait until {@link #reading} is called.
      *
-     * @throws UncheckedIOException if the port cannot be opened
+     * @throws UncheckedIOException if a port cannot be opened
      */
     void open() {
+        for (PortReservation port : machine.ports()) {
+            open(port);
+        }
+    }
+
+    private void open(PortReservation port) {
         switch (machine.acceptPolicy()) {
             case ACCEPT -> {
-                Listener open = Listener.open(machine, host, ACCEPT_BACKLOG);
+                Listener open = Listener.open(machine, host, port, ACCEPT_BACKLOG);
                 open.reading(isReading);
-                listener = open;
+                listeners.add(open);
             }
             case REFUSE -> {}
             case IGNORE -> {
-                listener = Listener.open(machine, host, LEAST_BACKLOG);
-                fill();
+                listeners.add(Listener.open(machine, host, port, LEAST_BACKLOG));
+                fill(port);
             }
         }
     }
 
-    private void fill() {
+    private void fill(PortReservation port) {
         try {
             for (int i = 0; i <= LEAST_BACKLOG; i++) {
                 SocketChannel connection = SocketChannel.open();
                 filling.add(connection);
                 connection.configureBlocking(false);
-                boolean unusedIsConnected = connection.connect(machine.address());
+                boolean unusedIsConnected = connection.connect(port.address());
             }
         } catch (IOException e) {
             close();
@@ -67,16 +72,18 @@ final class ClientPort {
     /** Accepts clients, or lets them wait. */
     void reading(boolean enabled) {
         isReading = enabled;
-        if (listener != null && machine.acceptPolicy() != AcceptPolicy.IGNORE) {
-            listener.reading(enabled);
+        if (machine.acceptPolicy() != AcceptPolicy.IGNORE) {
+            for (Listener listener : listeners) {
+                listener.reading(enabled);
+            }
         }
     }
 
     void close() {
-        if (listener != null) {
+        for (Listener listener : listeners) {
             listener.close();
-            listener = null;
         }
+        listeners.clear();
         for (SocketChannel connection : filling) {
             try {
                 connection.close();

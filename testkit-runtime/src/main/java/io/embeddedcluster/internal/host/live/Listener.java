@@ -32,18 +32,18 @@ final class Listener {
     }
 
     /**
-     * Binds to the machine's port, for clients.
+     * Binds to a port of the machine, for clients.
      *
      * @param backlog the number of clients that can wait to be accepted
      * @throws UncheckedIOException if the port cannot be opened; the message names the node and the port
      */
-    static Listener open(LiveMachine machine, LiveHost host, int backlog) {
+    static Listener open(LiveMachine machine, LiveHost host, PortReservation port, int backlog) {
         return open(
                 machine,
-                machine.address(),
+                port.address(),
                 backlog,
-                new Accepted(machine, host, channel -> TcpStream.ofClient(machine, host, channel)),
-                channel -> bind(machine, channel));
+                new Accepted(machine, host, machine.tls(port), channel -> TcpStream.ofClient(machine, host, channel)),
+                channel -> bind(port, channel));
     }
 
     /**
@@ -56,7 +56,11 @@ final class Listener {
                 machine,
                 address,
                 PROGRAM_BACKLOG,
-                new Accepted(machine, host, channel -> TcpStream.ofProgram(machine, host, channel, acceptor)),
+                new Accepted(
+                        machine,
+                        host,
+                        TlsPolicy.NONE,
+                        channel -> TcpStream.ofProgram(machine, host, channel, acceptor)),
                 channel -> channel.bind(address).cause());
         open.reading(true);
         return open;
@@ -104,9 +108,9 @@ final class Listener {
         return root;
     }
 
-    private static @Nullable Throwable bind(LiveMachine machine, Channel channel) {
+    private static @Nullable Throwable bind(PortReservation port, Channel channel) {
         try {
-            return machine.port().share(() -> channel.bind(machine.address())).cause();
+            return port.share(() -> channel.bind(port.address())).cause();
         } catch (IOException e) {
             return e;
         }
@@ -125,19 +129,21 @@ final class Listener {
 
         private final LiveMachine machine;
         private final LiveHost host;
+        private final TlsPolicy tls;
         private final Function<SocketChannel, TcpStream> stream;
 
-        Accepted(LiveMachine machine, LiveHost host, Function<SocketChannel, TcpStream> stream) {
+        Accepted(LiveMachine machine, LiveHost host, TlsPolicy tls, Function<SocketChannel, TcpStream> stream) {
             this.machine = machine;
             this.host = host;
+            this.tls = tls;
             this.stream = stream;
         }
 
         @Override
         protected void initChannel(SocketChannel accepted) {
             machine.sockets().add(accepted);
-            if (machine.tls() != TlsPolicy.NONE) {
-                accepted.pipeline().addLast(new TlsDetector(machine.tls(), machine.certificate()));
+            if (tls != TlsPolicy.NONE) {
+                accepted.pipeline().addLast(new TlsDetector(tls, machine.certificate()));
             }
             accepted.pipeline().addLast(stream.apply(accepted));
         }

@@ -63,14 +63,28 @@ public final class LiveCluster implements AutoCloseable {
      * @throws IllegalStateException if the cluster is closed
      */
     public synchronized LiveMachine add(NodeName name, int port, DiskSpace diskSpace) {
-        if (closed) {
-            throw new IllegalStateException("the cluster is closed");
-        }
-        PortReservation reservation = PortReservation.take(name.value(), bindAddress, port);
-        LiveMachine machine = new LiveMachine(this, name, diskSpace, loop, reservation);
+        LiveMachine machine = new LiveMachine(this, name, diskSpace, loop, reserve(name, port));
         fabric.add(name, machine);
         machines.put(name, machine);
         return machine;
+    }
+
+    /**
+     * Reserves one more port for the clients of a node that has not started yet.
+     *
+     * @param port the port, or 0 for any free port
+     * @throws UncheckedIOException if the port is not available
+     * @throws IllegalStateException if the cluster is closed
+     */
+    public synchronized void addPort(NodeName name, int port) {
+        machine(name).addPort(reserve(name, port));
+    }
+
+    private PortReservation reserve(NodeName name, int port) {
+        if (closed) {
+            throw new IllegalStateException("the cluster is closed");
+        }
+        return PortReservation.take(name.value(), bindAddress, port);
     }
 
     /** {@return the links between the machines} */

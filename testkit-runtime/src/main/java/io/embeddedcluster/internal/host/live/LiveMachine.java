@@ -11,10 +11,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The live machine of one node. It also keeps the node's port and event loop.
+ * The live machine of one node. It also keeps the node's ports and event loop.
  *
  * <p>Threading: the machine's event loop, except for the accessors and {@link #execute}.
  */
@@ -22,10 +24,12 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
 
     private final LiveCluster cluster;
     private final EventLoop loop;
-    private final PortReservation port;
+    /** The first one is the port of {@link #address()}. */
+    private final List<PortReservation> ports = new CopyOnWriteArrayList<>();
+
     private final Sockets sockets = new Sockets();
     private volatile boolean closed;
-    private volatile TlsPolicy tls = TlsPolicy.NONE;
+    private final Map<PortReservation, TlsPolicy> tls = new ConcurrentHashMap<>();
     /** The last one is the certificate that clients see. */
     private final List<ServerCertificate> certificates = new CopyOnWriteArrayList<>();
 
@@ -36,18 +40,27 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         super(name, diskSpace, cluster.clock(), problem -> cluster.defect(name, problem));
         this.cluster = cluster;
         this.loop = loop;
-        this.port = port;
+        ports.add(port);
     }
 
     /** {@return the address for clients, which is the same whether the node runs or not} */
     public InetSocketAddress address() {
-        return port.address();
+        return ports.get(0).address();
     }
 
-    /** Decides whether clients of the node use TLS, from its next start. */
-    public void useTls(TlsPolicy policy) {
+    /** {@return the addresses of all ports for clients; the first one is {@link #address()}} */
+    public List<InetSocketAddress> addresses() {
+        return ports.stream().map(PortReservation::address).toList();
+    }
+
+    /**
+     * Decides whether the clients of a port use TLS, from the next start of the node.
+     *
+     * @param portIndex the position of the port in {@link #addresses()}
+     */
+    public void useTls(int portIndex, TlsPolicy policy) {
         certificates.add(ServerCertificate.valid());
-        tls = policy;
+        tls.put(ports.get(portIndex), policy);
     }
 
     /** {@return whether clients can use TLS} */
@@ -73,8 +86,8 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         return last;
     }
 
-    TlsPolicy tls() {
-        return tls;
+    TlsPolicy tls(PortReservation port) {
+        return tls.getOrDefault(port, TlsPolicy.NONE);
     }
 
     /** {@return whether the cluster is closed, so that the node cannot start again} */
@@ -157,7 +170,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
             return;
         }
         run.network().clientPort().close();
-        cluster.loops().afterClosing(loop, port::isListenedOn, () -> {
+        cluster.loops().afterClosing(loop, this::isListenedOn, () -> {
             if (!run.isOver()) {
                 run.network().clientPort().open();
             }
@@ -167,7 +180,16 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
 
     /** Runs the callback when the operating system has also closed the sockets that the JVM has closed. Then the port is free. */
     public void afterClosing(Runnable closed) {
-        cluster.loops().afterClosing(loop, () -> !isRunning() && port.isListenedOn(), closed);
+        cluster.loops().afterClosing(loop, () -> !isRunning() && isListenedOn(), closed);
+    }
+
+    private boolean isListenedOn() {
+        for (PortReservation port : ports) {
+            if (port.isListenedOn()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Ends the run and closes all sockets, even if they still have data to send. */
@@ -177,12 +199,18 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         sockets.closeAll(() -> afterClosing(whenClosed));
     }
 
-    PortReservation port() {
-        return port;
+    void addPort(PortReservation port) {
+        ports.add(port);
+    }
+
+    List<PortReservation> ports() {
+        return ports;
     }
 
     void release() {
-        port.close();
+        for (PortReservation port : ports) {
+            port.close();
+        }
     }
 
     /** The sockets of the current run and of earlier runs. */

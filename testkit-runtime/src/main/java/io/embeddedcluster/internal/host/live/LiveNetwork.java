@@ -86,6 +86,15 @@ final class LiveNetwork implements Network {
         return machine.address().getPort();
     }
 
+    @Override
+    public List<Integer> ports() {
+        List<Integer> numbers = new ArrayList<>();
+        for (PortReservation port : machine.ports()) {
+            numbers.add(port.address().getPort());
+        }
+        return numbers;
+    }
+
     /** Gives a new stream to the node. */
     void accept(LiveStream stream) {
         StreamAcceptor present = acceptor;

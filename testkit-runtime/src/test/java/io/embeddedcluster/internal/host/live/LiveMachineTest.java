@@ -254,7 +254,7 @@ class LiveMachineTest {
         List<String> begun = new CopyOnWriteArrayList<>();
         try (ServerSocketChannel other = ServerSocketChannel.open()) {
             other.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            one.port().share(() -> bound(other, one.address()));
+            one.ports().get(0).share(() -> bound(other, one.address()));
             run(
                     one,
                     () -> assertThatThrownBy(() -> one.boot(host -> begun.add("begun")))

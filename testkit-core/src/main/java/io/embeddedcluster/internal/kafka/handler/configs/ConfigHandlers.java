@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.kafka.handler.configs;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.controller.ConfigAlterer;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
@@ -10,19 +11,19 @@ import java.util.function.Supplier;
 /**
  * The handlers of requests about configs, with the parts of the broker that they need.
  *
- * @param nodeId the broker's node id
+ * @param broker the node id and the listeners of the broker
  * @param config returns the broker's present configs
  * @param image returns the newest metadata image
  * @param alterer changes configs
  */
 public record ConfigHandlers(
-        int nodeId, Supplier<BrokerConfig> config, Supplier<MetadataImage> image, ConfigAlterer alterer)
+        BrokerRegistration broker, Supplier<BrokerConfig> config, Supplier<MetadataImage> image, ConfigAlterer alterer)
         implements HandlerGroup {
 
     @Override
     public void registerOn(RequestDispatcher dispatcher) {
-        dispatcher.register(new DescribeConfigsHandler(nodeId, config, image));
-        ResourceAlterer resources = new ResourceAlterer(nodeId, alterer);
+        dispatcher.register(new DescribeConfigsHandler(broker, config, image));
+        ResourceAlterer resources = new ResourceAlterer(broker.nodeId(), alterer);
         dispatcher.register(new IncrementalAlterConfigsHandler(resources));
         dispatcher.register(new AlterConfigsHandler(resources));
         dispatcher.register(new ListConfigResourcesHandler(image));

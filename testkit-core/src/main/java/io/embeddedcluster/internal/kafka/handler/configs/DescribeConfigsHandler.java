@@ -9,7 +9,9 @@ import io.embeddedcluster.internal.kafka.config.ClientMetricsConfig;
 import io.embeddedcluster.internal.kafka.config.ConfigDocumentation;
 import io.embeddedcluster.internal.kafka.config.ConfigEntry;
 import io.embeddedcluster.internal.kafka.config.GroupConfig;
+import io.embeddedcluster.internal.kafka.config.ListenerConfigs;
 import io.embeddedcluster.internal.kafka.config.TopicConfig;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -38,13 +40,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigsRequest, DescribeConfigsResponse> {
 
-    private final int nodeId;
+    private final BrokerRegistration broker;
     private final Supplier<BrokerConfig> config;
     private final Supplier<MetadataImage> image;
 
-    DescribeConfigsHandler(int nodeId, Supplier<BrokerConfig> config, Supplier<MetadataImage> image) {
+    DescribeConfigsHandler(BrokerRegistration broker, Supplier<BrokerConfig> config, Supplier<MetadataImage> image) {
         super(ApiKey.DESCRIBE_CONFIGS, DescribeConfigsRequest.TYPE);
-        this.nodeId = nodeId;
+        this.broker = broker;
         this.config = config;
         this.image = image;
     }
@@ -84,8 +86,12 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
                 if (name.isEmpty()) {
                     return shown(resource, config.get().entriesForAllBrokers(), request);
                 }
+                int nodeId = broker.nodeId();
                 return name.equals(Integer.toString(nodeId))
-                        ? shown(resource, config.get().entries(), request)
+                        ? shown(
+                                resource,
+                                ListenerConfigs.addTo(config.get().entries(), broker.host(), broker.ports()),
+                                request)
                         : refuse(
                                 resource,
                                 ErrorCode.INVALID_REQUEST,

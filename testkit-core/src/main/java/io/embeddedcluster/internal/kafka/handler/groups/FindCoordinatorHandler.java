@@ -134,7 +134,8 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         private List<Coordinator> find() {
             FindCoordinatorRequest body = request.body();
             return keys(body, request.version()).stream()
-                    .map(key -> FindCoordinatorHandler.this.find(body.keyType(), key, request.rights()))
+                    .map(key ->
+                            FindCoordinatorHandler.this.find(body.keyType(), key, request.rights(), request.listener()))
                     .toList();
         }
     }
@@ -143,21 +144,21 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         return version < FIRST_VERSION_WITH_SEVERAL ? List.of(request.key()) : request.coordinatorKeys();
     }
 
-    private Coordinator find(byte kind, String key, Rights rights) {
+    private Coordinator find(byte kind, String key, Rights rights, String listener) {
         return switch (kind) {
             case GROUP ->
                 rights.refuses(DESCRIBE, ResourceKind.GROUP, key)
                         ? refused(key, ErrorCode.GROUP_AUTHORIZATION_FAILED)
-                        : find(key, groups, TopicName.CONSUMER_OFFSETS);
+                        : find(key, groups, TopicName.CONSUMER_OFFSETS, listener);
             case TRANSACTION ->
                 rights.refuses(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, key)
                         ? refused(key, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
-                        : find(key, transactions, TopicName.TRANSACTION_STATE);
+                        : find(key, transactions, TopicName.TRANSACTION_STATE, listener);
             default -> refused(key, ErrorCode.INVALID_REQUEST);
         };
     }
 
-    private Coordinator find(String key, CoordinatorRuntime<?> coordinators, String topic) {
+    private Coordinator find(String key, CoordinatorRuntime<?> coordinators, String topic, String listener) {
         OptionalInt partition = coordinators.partitionOf(key);
         if (partition.isEmpty()) {
             topicCreator.accept(topic);
@@ -167,16 +168,16 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         return known.partition(new TopicPartition(topic, partition.getAsInt()))
                 .map(PartitionImage::leader)
                 .flatMap(known::broker)
-                .map(broker -> found(key, broker))
+                .map(broker -> found(key, broker, listener))
                 .orElseGet(() -> refused(key, ErrorCode.COORDINATOR_NOT_AVAILABLE));
     }
 
-    private static Coordinator found(String key, BrokerRegistration broker) {
+    private static Coordinator found(String key, BrokerRegistration broker, String listener) {
         return new Coordinator()
                 .key(key)
                 .nodeId(broker.nodeId())
                 .host(broker.host())
-                .port(broker.port());
+                .port(broker.portOf(listener));
     }
 
     private static Coordinator refused(String key, ErrorCode error) {

@@ -40,7 +40,7 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
     public void handle(Request<DescribeClusterRequest, DescribeClusterResponse> request) {
         byte endpointType = request.body().endpointType();
         if (endpointType == BROKERS) {
-            request.respond(describe(image.get(), request.body(), request.rights()));
+            request.respond(describe(image.get(), request.body(), request.rights(), request.listener()));
         } else if (endpointType == CONTROLLERS) {
             request.respond(refuse(
                     ErrorCode.MISMATCHED_ENDPOINT_TYPE, "This is a broker, and the request asks for controllers."));
@@ -60,7 +60,7 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
     }
 
     private static DescribeClusterResponse describe(
-            MetadataImage image, DescribeClusterRequest request, Rights rights) {
+            MetadataImage image, DescribeClusterRequest request, Rights rights, String listener) {
         DescribeClusterResponse response = new DescribeClusterResponse()
                 .clusterId(image.clusterId())
                 .controllerId(image.isAlive(image.controllerId()) ? image.controllerId() : MetadataImage.NO_CONTROLLER)
@@ -74,7 +74,7 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
                         .add(new DescribeClusterResponse.DescribeClusterBroker()
                                 .brokerId(broker.nodeId())
                                 .host(broker.host())
-                                .port(broker.port())
+                                .port(broker.portOf(listener))
                                 .rack(broker.rack())));
         return response;
     }

@@ -72,7 +72,7 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
             request.respond(refuseAll(request.body(), ErrorCode.INVALID_REQUEST));
         } else {
             request.respond(
-                    describe(image.get(), request.version(), request.body(), request.rights(), request.meter()));
+                    describe(image.get(), request));
         }
     }
 
@@ -99,12 +99,14 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
     }
 
     private MetadataResponse describe(
-            MetadataImage image, short version, MetadataRequest request, Rights rights, RequestMeter meter) {
+            MetadataImage image, Request<MetadataRequest, MetadataResponse> asked) {
+        MetadataRequest request = asked.body();
+        Rights rights = asked.rights();
         MetadataResponse response = new MetadataResponse()
                 .clusterId(image.clusterId())
                 .controllerId(image.isAlive(image.controllerId()) ? image.controllerId() : MetadataImage.NO_CONTROLLER);
-        image.brokers().values().forEach(broker -> response.brokers().add(describe(broker)));
-        response.topics().addAll(topics(image, version, request, rights, meter));
+        image.brokers().values().forEach(broker -> response.brokers().add(describe(broker, asked.listener())));
+        response.topics().addAll(topics(image, asked.version(), request, rights, asked.meter()));
         if (request.includeClusterAuthorizedOperations()) {
             response.clusterAuthorizedOperations(rights.operationsOnCluster());
         }
@@ -119,11 +121,11 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         return response;
     }
 
-    private static MetadataResponse.MetadataResponseBroker describe(BrokerRegistration broker) {
+    private static MetadataResponse.MetadataResponseBroker describe(BrokerRegistration broker, String listener) {
         return new MetadataResponse.MetadataResponseBroker()
                 .nodeId(broker.nodeId())
                 .host(broker.host())
-                .port(broker.port())
+                .port(broker.portOf(listener))
                 .rack(broker.rack());
     }
 

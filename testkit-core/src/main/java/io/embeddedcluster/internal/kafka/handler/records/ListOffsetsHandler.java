@@ -19,6 +19,7 @@ import io.embeddedcluster.internal.kafka.wire.message.ListOffsetsResponse.ListOf
 import io.embeddedcluster.internal.kafka.wire.message.ListOffsetsResponse.ListOffsetsTopicResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -62,33 +63,35 @@ public final class ListOffsetsHandler extends RequestHandler<ListOffsetsRequest,
         Set<TopicPartition> twice = namedTwice(request.body());
         Set<TopicPartition> answered = new TreeSet<>();
         Map<String, ListOffsetsTopicResponse> answers = new LinkedHashMap<>();
+        List<ListOffsetsTopicResponse> refused = new ArrayList<>();
         for (ListOffsetsTopic topic : request.body().topics()) {
+            if (request.rights().refuses(DESCRIBE, TOPIC, topic.name())) {
+                // observed: 4.4.0 repeats a refused topic as the request has it
+                refused.add(refuse(topic, ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+                continue;
+            }
             for (ListOffsetsPartition partition : topic.partitions()) {
                 TopicPartition topicPartition = new TopicPartition(topic.name(), partition.partitionIndex());
                 if (answered.add(topicPartition)) {
-                    ErrorCode error = request.rights().check(DESCRIBE, TOPIC, topic.name());
-                    if (error == ErrorCode.NONE && twice.contains(topicPartition)) {
-                        error = ErrorCode.INVALID_REQUEST;
-                    }
                     answers.computeIfAbsent(topic.name(), name -> new ListOffsetsTopicResponse().name(name))
                             .partitions()
                             .add(
-                                    error == ErrorCode.NONE
-                                            ? answer(topicPartition, partition, request)
-                                            : refuse(partition, error));
+                                    twice.contains(topicPartition)
+                                            ? refuse(partition, ErrorCode.INVALID_REQUEST)
+                                            : answer(topicPartition, partition, request));
                 }
             }
         }
-        request.respond(new ListOffsetsResponse().topics(new ArrayList<>(answers.values())));
+        List<ListOffsetsTopicResponse> all = new ArrayList<>(answers.values());
+        all.addAll(refused);
+        request.respond(new ListOffsetsResponse().topics(all));
     }
 
     @Override
     public Optional<ListOffsetsResponse> errorResponse(ListOffsetsRequest request, short version, ErrorCode error) {
         ListOffsetsResponse response = new ListOffsetsResponse();
         for (ListOffsetsTopic topic : request.topics()) {
-            ListOffsetsTopicResponse answer = new ListOffsetsTopicResponse().name(topic.name());
-            topic.partitions().forEach(partition -> answer.partitions().add(refuse(partition, error)));
-            response.topics().add(answer);
+            response.topics().add(refuse(topic, error));
         }
         return Optional.of(response);
     }
@@ -129,6 +132,12 @@ public final class ListOffsetsHandler extends RequestHandler<ListOffsetsRequest,
         ListOffsetsPartitionResponse answer =
                 refuse(partition, found.error()).timestamp(found.timestamp()).offset(found.offset());
         return request.version() >= 4 ? answer.leaderEpoch(found.leaderEpoch()) : answer;
+    }
+
+    private static ListOffsetsTopicResponse refuse(ListOffsetsTopic topic, ErrorCode error) {
+        ListOffsetsTopicResponse answer = new ListOffsetsTopicResponse().name(topic.name());
+        topic.partitions().forEach(partition -> answer.partitions().add(refuse(partition, error)));
+        return answer;
     }
 
     private static ListOffsetsPartitionResponse refuse(ListOffsetsPartition partition, ErrorCode error) {

@@ -201,7 +201,7 @@ final class PendingFetch implements DelayedOperation {
                                     .add(new FetchResponse.NodeEndpoint()
                                             .nodeId(broker.nodeId())
                                             .host(broker.host())
-                                            .port(broker.port())
+                                            .port(broker.portOf(request.listener()))
                                             .rack(broker.rack()))));
         }
         request.respond(response);

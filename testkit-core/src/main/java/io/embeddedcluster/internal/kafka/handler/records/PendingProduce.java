@@ -227,7 +227,7 @@ final class PendingProduce {
                         .add(new ProduceResponse.NodeEndpoint()
                                 .nodeId(broker.nodeId())
                                 .host(broker.host())
-                                .port(broker.port())
+                                .port(broker.portOf(request.listener()))
                                 .rack(broker.rack())));
     }
 
