@@ -1,15 +1,18 @@
-// Sends an order and reads it, over TLS and as a user. Arguments: bootstrap servers, CA file, mechanism, user, password.
+// Sends an order and reads it, over TLS and as a user. Arguments: bootstrap servers, CA file, mechanism, user, password or token.
 const fs = require('fs')
 const { Kafka, logLevel } = require('kafkajs')
 
-const [servers, ca, mechanism, username, password] = process.argv.slice(2)
+const [servers, ca, mechanism, username, secret] = process.argv.slice(2)
 
 async function main() {
   const kafka = new Kafka({
     brokers: servers.split(','),
     logLevel: logLevel.NOTHING,
     ssl: { ca: [fs.readFileSync(ca, 'utf-8')] },
-    sasl: { mechanism: mechanism.toLowerCase(), username, password },
+    sasl:
+      mechanism === 'OAUTHBEARER'
+        ? { mechanism: 'oauthbearer', oauthBearerProvider: async () => ({ value: secret }) }
+        : { mechanism: mechanism.toLowerCase(), username, password: secret },
   })
   const producer = kafka.producer()
   await producer.connect()

@@ -1,17 +1,20 @@
-"""Sends an order and reads it, over TLS and as a user. Arguments: bootstrap servers, CA file, mechanism, user, password."""
+"""Sends an order and reads it, over TLS and as a user. Arguments: bootstrap servers, CA file, mechanism, user, password or token."""
 import sys
+import time
 
 from confluent_kafka import Consumer, Producer
 
-servers, ca, mechanism, user, password = sys.argv[1:]
+servers, ca, mechanism, user, secret = sys.argv[1:]
 config = {
     "bootstrap.servers": servers,
     "security.protocol": "SASL_SSL",
     "ssl.ca.location": ca,
     "sasl.mechanism": mechanism,
-    "sasl.username": user,
-    "sasl.password": password,
 }
+if mechanism == "OAUTHBEARER":
+    config["oauth_cb"] = lambda _: (secret, time.time() + 3600)
+else:
+    config.update({"sasl.username": user, "sasl.password": secret})
 producer = Producer(config)
 producer.produce("orders", b"order 1")
 assert producer.flush(30) == 0, "the order was not sent"

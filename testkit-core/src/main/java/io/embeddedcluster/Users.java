@@ -76,6 +76,26 @@ public final class Users {
         cluster.record("user-removed", "user=" + name);
     }
 
+    /** {@return whether a broker offers the mechanism OAUTHBEARER; if so, there are {@link #tokens()}} */
+    public boolean hasTokens() {
+        return users.tokens().isPresent();
+    }
+
+    /**
+     * Returns the OAuth tokens of the users.
+     *
+     * @throws IllegalStateException if no broker offers the mechanism OAUTHBEARER
+     */
+    public Tokens tokens() {
+        return new Tokens(
+                cluster,
+                this,
+                users.tokens()
+                        .orElseThrow(
+                                () -> new IllegalStateException(
+                                        "the brokers take no tokens (expected: OAUTHBEARER in the broker config sasl.enabled.mechanisms)")));
+    }
+
     /**
      * Adds an ACL, and returns when the brokers obey it. A broker that is paused or cut off from the quorum learns of it later.
      *
@@ -125,7 +145,7 @@ public final class Users {
                                 "the brokers check no rights (expected: a user with ACLs at the start, or the broker config authorizer.class.name)"));
     }
 
-    private void requireKnown(String name) {
+    void requireKnown(String name) {
         if (!names().contains(name)) {
             throw new IllegalArgumentException("there is no user " + name + " (expected: one of " + names() + ")");
         }

@@ -31,6 +31,7 @@ final class ArchitectureLayers {
             ".internal.recording",
             ".internal.delivery",
             ".internal.operation",
+            ".internal.oauth",
             ".internal.engine.kafka",
             ".internal.check",
             ".internal.kafka",

@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -31,6 +32,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.kafka.log.ProducedRecords;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.oauth.TokenLoginHandler;
 import io.embeddedcluster.internal.zookeeper.session.SessionExpiry;
 import io.embeddedcluster.internal.zookeeper.tree.HashOrderedSet;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodeTree;
@@ -390,7 +392,17 @@ class ArchitectureTest {
                         "io.embeddedcluster.internal.engine.real",
                         "io.embeddedcluster.internal.engine.existing",
                         "io.embeddedcluster.internal.engine.admin")))
+                .and(DescribedPredicate.not(belongToAnyOf(TokenLoginHandler.class)))
                 .should(dependOnClassesThat(resideInAnyPackage("org.apache.kafka..", "org.apache.zookeeper..")))
+                .check(CORE);
+    }
+
+    @Test
+    void onlyKafkasClientLoadsTheLoginHandler() {
+        noClasses()
+                .that(DescribedPredicate.not(belongToAnyOf(TokenLoginHandler.class)))
+                .should(dependOnClassesThat(belongToAnyOf(TokenLoginHandler.class)))
+                .because("the testkit must work without a Kafka client")
                 .check(CORE);
     }
 
@@ -487,7 +499,7 @@ class ArchitectureTest {
     }
 
     /**
-     * {@return all classes, except those that may use the system directly: the live host, child processes, the stand-alone program, the JUnit extension and
+     * {@return all classes, except those that may use the system directly: the live host, child processes, the token endpoint, the stand-alone program, the JUnit extension and
      * the waits of tests}
      */
     private static DescribedPredicate<JavaClass> areNotTheWorld() {
@@ -495,12 +507,13 @@ class ArchitectureTest {
                                 "io.embeddedcluster.internal.host.live..",
                                 "io.embeddedcluster.internal.engine.real",
                                 "io.embeddedcluster.internal.engine.existing",
+                                "io.embeddedcluster.internal.oauth",
                                 "io.embeddedcluster.internal.command",
                                 "io.embeddedcluster.internal.junit..",
                                 "io.embeddedcluster.internal.launcher..")
                         .or(type(Polling.class)))
                 .as(
-                        "are not of the live host, child processes, the program or the JUnit extension, and do not wait for the test");
+                        "are not of the live host, child processes, the token endpoint, the program or the JUnit extension, and do not wait for the test");
     }
 
     private static DescribedPredicate<JavaClass> areIn(String packageName) {

@@ -109,7 +109,8 @@ class SecurityTest {
                         .isInstanceOf(SaslAuthenticationException.class)
                         .hasMessage(refusal);
             }
-            awaitInJournal(cluster, refusal);
+            awaitInJournal(cluster, refusal + " (wrong password for user orders)");
+            awaitInJournal(cluster, " no user nobody)");
         }
     }
 
@@ -177,6 +178,7 @@ class SecurityTest {
                     .isInstanceOf(UnsupportedSaslMechanismException.class)
                     .hasMessage("Client SASL mechanism 'PLAIN' not enabled in the server, enabled mechanisms are"
                             + " [SCRAM-SHA-512]");
+            awaitInJournal(cluster, "SASL mechanism PLAIN is not enabled, only [SCRAM-SHA-512]");
         }
     }
 
@@ -272,5 +274,9 @@ class SecurityTest {
                         .brokerConfig("connections.max.reauth.ms", "500")
                         .start())
                 .hasMessageContaining("connections.max.reauth.ms");
+        assertThatThrownBy(() -> Cluster.builder()
+                        .brokerConfig("sasl.enabled.mechanisms", "GSSAPI")
+                        .start())
+                .hasMessageContainingAll("sasl.enabled.mechanisms", "GSSAPI", "OAUTHBEARER");
     }
 }

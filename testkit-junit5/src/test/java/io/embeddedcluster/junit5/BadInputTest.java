@@ -149,6 +149,10 @@ class BadInputTest {
         @EmbeddedCluster(topics = {@Topic(name = "a.b"), @Topic(name = "a_b")})
         void topicsThatKafkaCannotTellApart() {}
 
+        @Refused("users: a is named twice (expected: each user once)")
+        @EmbeddedCluster(users = {@User(name = "a", password = "b"), @User(name = "a", password = "c")})
+        void userTwice() {}
+
         @Refused("topic a is named twice (expected: each topic once)")
         @EmbeddedCluster(topics = {@Topic(name = "a"), @Topic(name = "a")})
         void topicTwice() {}

@@ -159,6 +159,10 @@ final class StartCommand implements Callable<Integer> {
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
             lines.add("broker.tls.ca=" + cluster.trustStore().pemPath());
         }
+        boolean hasUsers = security == SecurityProtocol.SASL_PLAINTEXT || security == SecurityProtocol.SASL_SSL;
+        if (hasUsers && cluster.users().hasTokens()) {
+            lines.add("oauth.token.url=" + cluster.users().tokens().url());
+        }
         return lines;
     }
 

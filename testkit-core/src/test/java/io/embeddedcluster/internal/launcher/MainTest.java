@@ -84,6 +84,7 @@ class MainTest {
             start --security sasl_ssl --acl orders:read => 1 error ACLs for orders, but there is no such user
             start --security sasl_ssl --user orders => 1 error --user: orders (expected: name:password)
             start --security sasl_ssl --user orders: => 1 error user orders without a password
+            start --user a:b --user a:c          => 1 error user a is named twice (expected: each user once)
             demo --kills 0                       => 2 --kills: 0 (expected: 1 to 1000)
             demo --kills many                    => 2 Invalid value for option '--kills'
             demo --seconds 0                     => 2 --seconds: 0 (expected: at least 1)

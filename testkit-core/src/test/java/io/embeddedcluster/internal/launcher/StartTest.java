@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonParser;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Session;
 import java.io.BufferedReader;
@@ -16,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -83,22 +86,33 @@ class StartTest {
     }
 
     @Test
-    void grantsAndRevokesRights() throws Exception {
+    void givesTokensAndGrantsAndRevokesRights() throws Exception {
         Process process = start(
                 "--topic=orders:1:1",
                 "--security=sasl_plaintext",
+                "--broker-config=sasl.enabled.mechanisms=OAUTHBEARER",
                 "--user=shop:secret",
                 "--acl=shop:read,write topic orders");
         BufferedReader out = process.inputReader();
         PrintWriter in = new PrintWriter(process.outputWriter(), true);
-        readUntilReady(out);
+        assertThat(readUntilReady(out)).anyMatch(line -> line.matches("oauth.token.url=http://127.0.0.1:\\d+/token"));
 
+        assertThat(secondsLeft(ask(in, out, "token shop"))).isBetween(3000L, 3601L);
+        assertThat(secondsLeft(ask(in, out, "token shop 10m"))).isBetween(1L, 601L);
+        assertThat(secondsLeft(ask(in, out, "expired-token shop"))).isNegative();
         assertThat(ask(in, out, "acls shop")).isEqualTo("ok read topic orders; write topic orders");
         assertThat(ask(in, out, "revoke shop write topic orders")).isEqualTo("ok");
         assertThat(ask(in, out, "produce orders a coat")).startsWith("error").contains("AuthorizationException");
         assertThat(ask(in, out, "grant shop write topics")).startsWith("error").contains("(expected: ");
         assertThat(ask(in, out, "grant shop write topic ord*")).isEqualTo("ok");
         assertThat(ask(in, out, "produce orders a coat")).isEqualTo("ok orders-0@0");
+    }
+
+    private static long secondsLeft(String answerWithToken) {
+        String claims =
+                new String(Base64.getUrlDecoder().decode(answerWithToken.split("\\.", -1)[1]), StandardCharsets.UTF_8);
+        return JsonParser.parseString(claims).getAsJsonObject().get("exp").getAsLong()
+                - Instant.now().getEpochSecond();
     }
 
     @Test

@@ -51,7 +51,7 @@ class ProxiedConnectionTest {
     }
 
     private String ask(String method, String path, String body) {
-        Response response = api.answer(new Request(method, path, "test", body));
+        Response response = api.answer(new Request(method, path, "test", "", body));
         assertThat(response.status()).as(response.toString()).isBetween(200, 204);
         return response.json().orElse("");
     }

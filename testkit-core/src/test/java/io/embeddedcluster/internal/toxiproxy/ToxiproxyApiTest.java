@@ -34,7 +34,7 @@ class ToxiproxyApiTest {
     }
 
     private Response ask(String method, String path, String body) {
-        return api.answer(new Request(method, path, "test", body));
+        return api.answer(new Request(method, path, "test", "", body));
     }
 
     private JsonElement json(int status, String method, String path, String body) {
@@ -407,7 +407,8 @@ class ToxiproxyApiTest {
         }
         refuses(405, "method not allowed", "DELETE", "/proxies", "");
         refuses(405, "method not allowed", "GET", "/reset", "");
-        assertThat(api.answer(new Request("GET", "/version", "Mozilla/5.0", "")).status())
+        assertThat(api.answer(new Request("GET", "/version", "Mozilla/5.0", "", ""))
+                        .status())
                 .isEqualTo(403);
         assertThat(object(200, "GET", "/version", "").get("version").getAsString())
                 .startsWith("2.12.0");

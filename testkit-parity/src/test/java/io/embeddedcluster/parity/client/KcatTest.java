@@ -106,6 +106,32 @@ class KcatTest {
         }
     }
 
+    /** kcat has no option that takes a token. It can only make an unsigned token itself. */
+    @Test
+    void itsUnsignedTokenIsRefused() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .security(SecurityProtocol.SASL_PLAINTEXT)
+                .user("orders", "secret")
+                .brokerConfig("sasl.enabled.mechanisms", "OAUTHBEARER")
+                .start()) {
+            Program kcat = new Program(
+                    cluster,
+                    "-Xsecurity.protocol=sasl_plaintext",
+                    "-Xsasl.mechanism=OAUTHBEARER",
+                    "-Xenable.sasl.oauthbearer.unsecure.jwt=true",
+                    "-Xsasl.oauthbearer.config=principal=orders",
+                    "-L");
+            try {
+                cluster.await()
+                        .until(
+                                "a broker refuses the token",
+                                () -> cluster.journal().entries().toString().contains("the token has no signature"));
+            } finally {
+                kcat.process.destroyForcibly();
+            }
+        }
+    }
+
     private static String[] append(String[] arguments, String last) {
         return Stream.concat(Stream.of(arguments), Stream.of(last)).toArray(String[]::new);
     }

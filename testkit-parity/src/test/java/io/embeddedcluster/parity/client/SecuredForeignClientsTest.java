@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.internal.launcher.command.ClusterCommands;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,14 +24,14 @@ class SecuredForeignClientsTest {
             "NODE_PATH=" + Path.of("target", "node", "node_modules").toAbsolutePath();
 
     @ParameterizedTest
-    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
+    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})
     void python(String mechanism) throws Exception {
         assumeTrue(ForeignProgram.succeeds(PYTHON, "-c", "import confluent_kafka"), "needs python3-confluent-kafka");
         assertWorks(mechanism, List.of(PYTHON, ForeignProgram.source("secured.py")));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
+    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})
     void kafkaJs(String mechanism) throws Exception {
         assumeTrue(ForeignProgram.succeeds("env", MODULES, "node", "-e", "require('kafkajs')"), "needs kafkajs");
         assertWorks(mechanism, List.of("env", MODULES, "node", ForeignProgram.source("secured.js")));
@@ -43,9 +44,13 @@ class SecuredForeignClientsTest {
                 .topic("orders", 1)
                 .security(SecurityProtocol.SASL_SSL)
                 .user("orders", "secret")
+                .brokerConfig("sasl.enabled.mechanisms", mechanism)
                 .start()) {
-            Stream<String> arguments = Stream.of(
-                    cluster.bootstrapServers(), cluster.trustStore().pemPath(), mechanism, "orders", "secret");
+            String secret = mechanism.equals("OAUTHBEARER")
+                    ? ClusterCommands.of(cluster).run("token orders")
+                    : "secret";
+            Stream<String> arguments =
+                    Stream.of(cluster.bootstrapServers(), cluster.trustStore().pemPath(), mechanism, "orders", secret);
             Process process = new ProcessBuilder(
                             Stream.concat(command.stream(), arguments).toList())
                     .redirectErrorStream(true)

@@ -1,10 +1,13 @@
 package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
+import io.embeddedcluster.internal.engine.kafka.ClientTokens;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.kafka.login.JaasConfig;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
 import io.embeddedcluster.internal.kafka.login.Users;
+import io.embeddedcluster.internal.oauth.TokenIssuer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +20,14 @@ import java.util.Optional;
  * @param users the present users
  * @param mechanism the mechanism by which clients log in, unless they choose another one
  * @param trustStore the certificate that clients must trust, if the cluster uses TLS
+ * @param issuer issues the tokens, if a broker offers OAUTHBEARER
  */
-record BrokerAccess(ClientAccess access, Users users, SaslMechanism mechanism, Optional<TrustStoreFile> trustStore)
+record BrokerAccess(
+        ClientAccess access,
+        Users users,
+        SaslMechanism mechanism,
+        Optional<TrustStoreFile> trustStore,
+        Optional<TokenIssuer> issuer)
         implements ClientUsers {
 
     /** Returns the settings for the clients of one listener. */
@@ -47,6 +56,11 @@ record BrokerAccess(ClientAccess access, Users users, SaslMechanism mechanism, O
         users.remove(name);
     }
 
+    @Override
+    public Optional<ClientTokens> tokens() {
+        return issuer.map(ClientTokens.class::cast);
+    }
+
     /** {@return the settings of a client that logs in as the first user, if a login is necessary} */
     Map<String, String> clientSettings() {
         if (!access.needsLogin()) {
@@ -72,10 +86,10 @@ record BrokerAccess(ClientAccess access, Users users, SaslMechanism mechanism, O
     private Map<String, String> settings(String name, String password) {
         Map<String, String> settings = settingsWithoutUser();
         settings.put("sasl.mechanism", mechanism.protocolName());
-        settings.put(
-                "sasl.jaas.config",
-                "org.apache.kafka.common.security." + (mechanism == SaslMechanism.PLAIN ? "plain.Plain" : "scram.Scram")
-                        + "LoginModule required username=" + quoted(name) + " password=" + quoted(password) + ";");
+        settings.put("sasl.jaas.config", JaasConfig.of(mechanism, name, password));
+        if (mechanism == SaslMechanism.OAUTHBEARER) {
+            settings.putAll(issuer.orElseThrow().endpointSettings());
+        }
         return settings;
     }
 
@@ -92,9 +106,5 @@ record BrokerAccess(ClientAccess access, Users users, SaslMechanism mechanism, O
             });
         }
         return settings;
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

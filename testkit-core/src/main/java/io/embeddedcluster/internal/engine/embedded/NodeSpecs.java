@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.BrokerSpec;
 import io.embeddedcluster.internal.kafka.acl.Acl;
@@ -19,9 +20,11 @@ import io.embeddedcluster.internal.kafka.config.TopicConfig;
 import io.embeddedcluster.internal.kafka.log.LogConfig;
 import io.embeddedcluster.internal.kafka.login.LoginRules;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
+import io.embeddedcluster.internal.kafka.login.SignedTokens;
 import io.embeddedcluster.internal.kafka.login.Users;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.Uuid;
+import io.embeddedcluster.internal.oauth.TokenIssuer;
 import io.embeddedcluster.internal.observer.ClusterObserver;
 import io.embeddedcluster.internal.raft.RaftSpec;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
@@ -42,6 +45,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of each node of a plan. The constructor checks all configs, so that no node starts with a wrong one. */
 final class NodeSpecs {
@@ -54,6 +58,7 @@ final class NodeSpecs {
     private final Users users;
     private final List<Acl> acls;
     private final SaslMechanism mechanism;
+    private final @Nullable SignedTokens tokens;
     private final QuorumConfig quorumConfig;
     private final List<ZkServerAddress> outsideServers;
 
@@ -75,6 +80,7 @@ final class NodeSpecs {
         brokerConfigs.byId().values().forEach(release::check);
         this.users = new Users(plan.access().users());
         this.mechanism = commonMechanism();
+        this.tokens = plan.access().needsLogin() && offersTokens() ? tokens(seed) : null;
         requireSameAuthorizer();
         this.quorumConfig = QuorumConfig.of(plan.quorumConfig());
         this.outsideServers = plan.isQuorumOutside()
@@ -160,7 +166,7 @@ final class NodeSpecs {
         }
     }
 
-    /** {@return the simplest mechanism that all brokers offer} */
+    /** {@return a mechanism that all brokers offer: OAUTHBEARER if the config names it first, or else the simplest one} */
     private SaslMechanism commonMechanism() {
         List<SaslMechanism> offered = new ArrayList<>(List.of(SaslMechanism.values()));
         brokerConfigs.byId().values().forEach(config -> offered.retainAll(SaslMechanism.enabled(config)));
@@ -168,16 +174,35 @@ final class NodeSpecs {
             throw new IllegalArgumentException(
                     "sasl.enabled.mechanisms: the brokers have none in common (expected: at least one)");
         }
-        return offered.get(0);
+        SaslMechanism bearer = SaslMechanism.OAUTHBEARER;
+        return offered.contains(bearer) && bearer.isFirstIn(brokerConfigs.ofAdded()) ? bearer : offered.get(0);
+    }
+
+    private boolean offersTokens() {
+        List<BrokerConfig> configs = new ArrayList<>(brokerConfigs.byId().values());
+        configs.add(brokerConfigs.ofAdded());
+        return configs.stream().anyMatch(config -> SaslMechanism.enabled(config).contains(SaslMechanism.OAUTHBEARER));
+    }
+
+    private static SignedTokens tokens(long seed) {
+        byte[] key = new byte[SignedTokens.KEY_BYTES];
+        new RandomStreams(seed).stream("token-key").nextBytes(key);
+        return new SignedTokens(key);
+    }
+
+    /** Opens the port at which clients get tokens. Returns empty if no broker offers OAUTHBEARER. */
+    Optional<TokenIssuer> openIssuer(EventJournal journal) {
+        return tokens == null ? Optional.empty() : Optional.of(new TokenIssuer(tokens, users, journal));
     }
 
     /**
      * Returns how clients reach the brokers.
      *
      * @param trustStore the certificate that clients must trust, if there is one
+     * @param issuer the result of {@link #openIssuer}
      */
-    BrokerAccess access(Optional<TrustStoreFile> trustStore) {
-        return new BrokerAccess(plan.access(), users, mechanism, trustStore);
+    BrokerAccess access(Optional<TrustStoreFile> trustStore, Optional<TokenIssuer> issuer) {
+        return new BrokerAccess(plan.access(), users, mechanism, trustStore, issuer);
     }
 
     /** {@return whether quorum nodes accept TLS from clients} */
@@ -237,7 +262,7 @@ final class NodeSpecs {
                         .<ZkServerAddress>map(ZkServerAddress.Node::new)
                         .toList();
         BrokerConfig config = brokerConfigs.of(id);
-        LoginRules login = plan.access().hasLogin() ? LoginRules.of(users, config, release) : LoginRules.NONE;
+        LoginRules login = plan.access().hasLogin() ? LoginRules.of(users, tokens, config, release) : LoginRules.NONE;
         BrokerSpec spec = new BrokerSpec(
                 id,
                 LiveNodes.ADDRESS,

@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
+import io.embeddedcluster.internal.oauth.TokenIssuer;
 import io.embeddedcluster.internal.observer.ClusterObserver;
 import io.embeddedcluster.internal.recording.Recording;
 import io.embeddedcluster.internal.recording.WireRecorder;
@@ -62,6 +63,7 @@ public final class RunningCluster {
     private final SortedMap<Integer, NodeSlot<BrokerProgram>> brokers = new ConcurrentSkipListMap<>();
     private final List<NodeSlot<QuorumProgram>> quorum = new CopyOnWriteArrayList<>();
     private volatile @Nullable TrustStoreFile trustStore;
+    private volatile Optional<TokenIssuer> issuer = Optional.empty();
     private final EnsembleSessions sessions = new EnsembleSessions(quorum);
 
     private RunningCluster(ClusterPlan plan, long seed) {
@@ -112,6 +114,7 @@ public final class RunningCluster {
         if (specs.quorumTakesTls() || plan.access().hasTls()) {
             trustStore = TrustStoreFile.write();
         }
+        issuer = specs.openIssuer(live.journal());
         for (int id = 1; id <= plan.quorumNodes(); id++) {
             quorum.add(quorumSlot(id));
         }
@@ -448,7 +451,7 @@ public final class RunningCluster {
 
     /** {@return how clients reach the brokers} */
     BrokerAccess access() {
-        return specs.access(trustStore());
+        return specs.access(trustStore(), issuer);
     }
 
     /** Creates a topic as an administrator does. */
@@ -465,6 +468,9 @@ public final class RunningCluster {
         TrustStoreFile trusted = trustStore;
         if (trusted != null) {
             trusted.close();
+        }
+        if (issuer.isPresent()) {
+            issuer.get().close();
         }
         try (recording) {
             live.close();

@@ -82,7 +82,7 @@ public record ClientAccess(
         return protocol.equals(NO_SECURITY);
     }
 
-    /** {@return the names of the settings that a client needs in addition to the addresses of the brokers} */
+    /** {@return the names of the settings that a client may need in addition to the addresses of the brokers} */
     public List<String> settingNames() {
         List<String> names = new ArrayList<>();
         if (!isOpen()) {
@@ -93,6 +93,7 @@ public record ClientAccess(
         }
         if (needsLogin()) {
             names.addAll(List.of("sasl.mechanism", "sasl.jaas.config"));
+            names.addAll(List.of("sasl.login.callback.handler.class", "sasl.oauthbearer.token.endpoint.url"));
         }
         return names;
     }

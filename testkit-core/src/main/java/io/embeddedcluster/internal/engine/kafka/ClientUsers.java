@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.kafka;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The users as which clients log in to the brokers. Changes count for later logins. */
 public interface ClientUsers {
@@ -17,4 +18,7 @@ public interface ClientUsers {
 
     /** Returns the settings with which a Kafka client logs in as this user, in addition to the addresses of the brokers. */
     Map<String, String> clientSettings(String name);
+
+    /** {@return the tokens of the users; empty if no broker offers OAUTHBEARER} */
+    Optional<ClientTokens> tokens();
 }

@@ -62,7 +62,8 @@ final class BrokerConfigDefinitions {
                 "sasl.enabled.mechanisms",
                 ConfigType.LIST,
                 "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
-                listOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"));
+                listOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"));
+        all.add("sasl.oauthbearer.clock.skew.seconds", ConfigType.INT, "30", atLeast(0));
         all.add("socket.request.max.bytes", ConfigType.INT, "104857600", atLeast(1));
         all.add(AuthorizerConfig.SUPER_USERS, ConfigType.STRING, null, ConfigRule.NONE);
         all.add("telemetry.max.bytes", ConfigType.INT, "1048576", atLeast(1));

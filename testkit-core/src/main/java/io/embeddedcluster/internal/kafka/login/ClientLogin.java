@@ -1,11 +1,13 @@
 package io.embeddedcluster.internal.kafka.login;
 
-import io.embeddedcluster.internal.host.Clock;
+import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>If a login has a lifetime, the client must log in again before the end of it, on the same connection and as the same user.
+ * The lifetime ends after {@code connections.max.reauth.ms}, or earlier when the client's access token expires.
  *
  * @spec https://kafka.apache.org/protocol.html#sasl_handshake Kafka protocol guide: SASL authentication sequence
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-368%3A+Allow+SASL+Connections+to+Periodically+Re-Authenticate KIP-368
@@ -27,21 +30,24 @@ public final class ClientLogin {
     /** The principal of a client that does not log in. */
     public static final String ANONYMOUS = "ANONYMOUS";
 
+    /** Kafka lets a client log in again only once in this time. */
+    private static final long RENEWAL_INTERVAL_MILLIS = 1000;
+
     private final LoginRules rules;
-    private final Clock clock;
+    private final Host host;
     private final RandomGenerator random;
     private Phase phase;
     private @Nullable SaslMechanism mechanism;
     private @Nullable SaslExchange exchange;
     private boolean takesBareTokens;
-    private boolean isOtherMechanism;
     private String user = ANONYMOUS;
-    private long loggedInNanos;
+    private OptionalLong endNanos = OptionalLong.empty();
+    private OptionalLong renewalWallMillis = OptionalLong.empty();
 
     /** Begins before the first request of a connection. */
-    public ClientLogin(LoginRules rules, Clock clock, RandomGenerator random) {
+    public ClientLogin(LoginRules rules, Host host, RandomGenerator random) {
         this.rules = rules;
-        this.clock = clock;
+        this.host = host;
         this.random = random;
         phase = rules.mechanisms().isEmpty() ? Phase.LOGGED_IN : Phase.NEW;
     }
@@ -67,19 +73,32 @@ public final class ClientLogin {
                     phase = Phase.REFUSED;
                     yield Verdict.REFUSE;
                 }
-                yield isOtherMechanism ? Verdict.CLOSE : Verdict.SERVE;
+                yield Verdict.SERVE;
             }
-            case LOGGED_IN -> isOver() && !isHandshake ? Verdict.CLOSE : Verdict.SERVE;
-            case REFUSED -> Verdict.CLOSE;
+            case LOGGED_IN -> isOver() && !(isHandshake && mayRenew()) ? Verdict.CLOSE : Verdict.SERVE;
+            case OTHER_MECHANISM, REFUSED -> Verdict.CLOSE;
+        };
+    }
+
+    /** {@return for the journal, why the verdict on a request is {@link Verdict#CLOSE}} */
+    public String closeReason(ApiKey api) {
+        return switch (phase) {
+            case LOGGED_IN -> api + " after the login of user " + user + " has expired";
+            case OTHER_MECHANISM -> "user " + user + " tried to log in again with another mechanism";
+            default -> api + " without a valid login";
         };
     }
 
     private boolean isOver() {
-        return hasLifetime() && clock.nanos() - loggedInNanos > rules.lifetime().toNanos();
+        return endNanos.isPresent() && host.clock().nanos() - endNanos.getAsLong() >= 0;
     }
 
-    private boolean hasLifetime() {
-        return !rules.lifetime().isZero();
+    /** Uses the wall clock, as the client does. In cluster time, a stall of the JVM would make a punctual client seem too early. */
+    private boolean mayRenew() {
+        return endNanos.isPresent()
+                && (renewalWallMillis.isEmpty()
+                        || Math.abs(host.clock().wallMillis() - renewalWallMillis.getAsLong())
+                                >= RENEWAL_INTERVAL_MILLIS);
     }
 
     /**
@@ -90,17 +109,24 @@ public final class ClientLogin {
      */
     public ErrorCode choose(String name, boolean withBareTokens) {
         boolean isRenewal = phase == Phase.LOGGED_IN;
-        if (isRenewal && !hasLifetime()) {
-            return ErrorCode.ILLEGAL_SASL_STATE;
+        if (isRenewal) {
+            if (!mayRenew()) {
+                return ErrorCode.ILLEGAL_SASL_STATE;
+            }
+            renewalWallMillis = OptionalLong.of(host.clock().wallMillis());
         }
         Optional<SaslMechanism> chosen = rules.mechanism(name);
         if (chosen.isEmpty()) {
             phase = Phase.REFUSED;
             return ErrorCode.UNSUPPORTED_SASL_MECHANISM;
         }
-        isOtherMechanism = isRenewal && chosen.get() != mechanism;
+        if (isRenewal && chosen.get() != mechanism) {
+            // observed: 4.4 accepts the handshake, and closes the connection at the next message
+            phase = Phase.OTHER_MECHANISM;
+            return ErrorCode.NONE;
+        }
         mechanism = chosen.get();
-        exchange = mechanism.begin(rules, random);
+        exchange = mechanism.begin(rules, host, random);
         takesBareTokens = withBareTokens;
         phase = Phase.MECHANISM_CHOSEN;
         return ErrorCode.NONE;
@@ -138,15 +164,28 @@ public final class ClientLogin {
                 return new LoginStep(answer, Duration.ZERO);
             }
             logIn(present.user().get());
-            return new LoginStep(answer, rules.lifetime());
+            Optional<Duration> lifetime = lifetime(present.expiry());
+            lifetime.ifPresent(time -> endNanos = OptionalLong.of(host.clock().nanos() + time.toNanos()));
+            return new LoginStep(answer, lifetime.orElse(Duration.ZERO));
         } catch (LoginRefusedException e) {
             phase = Phase.REFUSED;
-            throw e.getMessage() != null
-                    ? e
-                    : new LoginRefusedException("Authentication failed during " + (isRenewed() ? "re-" : "")
-                            + "authentication due to invalid credentials with SASL mechanism "
-                            + chosen.protocolName());
+            throw e.orElse("Authentication failed during " + (isRenewed() ? "re-" : "")
+                    + "authentication due to invalid credentials with SASL mechanism " + chosen.protocolName());
         }
+    }
+
+    /**
+     * Returns how long a login counts from now; empty if it counts as long as the connection. The time is zero for a token that has expired
+     * within the allowed clock skew. As in Kafka, such a login succeeds, and the next request closes the connection.
+     */
+    private Optional<Duration> lifetime(Optional<Instant> expiry) {
+        Optional<Duration> configured = Optional.of(rules.lifetime()).filter(time -> !time.isZero());
+        if (expiry.isEmpty()) {
+            return configured;
+        }
+        Duration rest = Duration.ofMillis(
+                Math.max(0, expiry.get().toEpochMilli() - host.clock().wallMillis()));
+        return Optional.of(configured.filter(time -> time.compareTo(rest) < 0).orElse(rest));
     }
 
     private void logIn(String proven) throws LoginRefusedException {
@@ -155,13 +194,12 @@ public final class ClientLogin {
                     "Cannot change principals during re-authentication from User." + user + ": User." + proven);
         }
         user = proven;
-        loggedInNanos = clock.nanos();
         exchange = null;
         phase = Phase.LOGGED_IN;
     }
 
     /** {@return whether the client had logged in before the login that it has begun} */
-    private boolean isRenewed() {
+    public boolean isRenewed() {
         return !user.equals(ANONYMOUS);
     }
 
@@ -195,6 +233,7 @@ public final class ClientLogin {
         VERSIONS_KNOWN,
         MECHANISM_CHOSEN,
         LOGGED_IN,
+        OTHER_MECHANISM,
         REFUSED
     }
 }

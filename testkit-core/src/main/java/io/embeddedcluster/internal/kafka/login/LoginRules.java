@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param lifetime how long a login counts; zero if it counts as long as the connection
  * @param refusalDelay how long a client waits until it learns that its login has failed
  * @param acceptsRepeatedNonces whether a client may repeat its own nonce, against RFC 5802
+ * @param tokens reads access tokens; null if no broker offers OAUTHBEARER
+ * @param clockSkew how long after its expiry the broker still accepts an access token
  * @param credentials what the broker knows for SCRAM; null until a broker uses these rules
  */
 public record LoginRules(
@@ -25,11 +27,13 @@ public record LoginRules(
         Duration lifetime,
         Duration refusalDelay,
         boolean acceptsRepeatedNonces,
+        @Nullable SignedTokens tokens,
+        Duration clockSkew,
         @Nullable ScramStore credentials) {
 
     /** Clients need no login. */
-    public static final LoginRules NONE =
-            new LoginRules(new Users(Map.of()), List.of(), Duration.ZERO, Duration.ZERO, false, null);
+    public static final LoginRules NONE = new LoginRules(
+            new Users(Map.of()), List.of(), Duration.ZERO, Duration.ZERO, false, null, Duration.ZERO, null);
 
     /** Copies the list. */
     public LoginRules {
@@ -37,19 +41,22 @@ public record LoginRules(
     }
 
     /** Returns the rules of a broker of this release, whose clients must log in as one of the users. */
-    public static LoginRules of(Users users, BrokerConfig config, KafkaRelease release) {
+    public static LoginRules of(Users users, @Nullable SignedTokens tokens, BrokerConfig config, KafkaRelease release) {
         return new LoginRules(
                 users,
                 SaslMechanism.enabled(config),
                 Duration.ofMillis(config.longValue("connections.max.reauth.ms")),
                 Duration.ofMillis(config.intValue("connection.failed.authentication.delay.ms")),
                 release.acceptsRepeatedNonces(),
+                tokens,
+                Duration.ofSeconds(config.intValue("sasl.oauthbearer.clock.skew.seconds")),
                 null);
     }
 
     /** Returns these rules for the broker that has this store. */
     public LoginRules with(ScramStore store) {
-        return new LoginRules(users, mechanisms, lifetime, refusalDelay, acceptsRepeatedNonces, store);
+        return new LoginRules(
+                users, mechanisms, lifetime, refusalDelay, acceptsRepeatedNonces, tokens, clockSkew, store);
     }
 
     Optional<ScramCredential> credential(String user, ScramHash hash) {

@@ -31,9 +31,12 @@ final class PlainExchange implements SaslExchange {
         String password = parts[2];
         require(!name.isEmpty(), "username not specified");
         require(!password.isEmpty(), "password not specified");
-        require(
-                users.find(name).filter(known -> known.hasPassword(password)).isPresent(),
-                "Invalid username or password");
+        Optional<User> known = users.find(name);
+        if (known.isEmpty() || !known.get().hasPassword(password)) {
+            throw new LoginRefusedException(
+                    "Authentication failed: Invalid username or password",
+                    (known.isEmpty() ? "there is no user " : "wrong password for user ") + name);
+        }
         require(
                 parts[0].isEmpty() || parts[0].equals(name),
                 "Client requested an authorization id that is different from username");

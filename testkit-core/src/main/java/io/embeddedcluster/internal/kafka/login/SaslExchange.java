@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.login;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /** The broker's side of one exchange of tokens, which proves who the client is. */
@@ -14,4 +15,9 @@ interface SaslExchange {
 
     /** {@return the name of the user; empty if the exchange is not complete} */
     Optional<String> user();
+
+    /** {@return when the client's proof expires; empty if it never does, or if the exchange is not complete} */
+    default Optional<Instant> expiry() {
+        return Optional.empty();
+    }
 }

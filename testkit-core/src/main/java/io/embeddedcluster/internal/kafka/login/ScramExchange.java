@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScramExchange implements SaslExchange {
 
-    private static final Pattern FIRST =
-            Pattern.compile("(?<header>n,(a=(?<authorization>[^,]*))?,)(?<bare>n=(?<user>[^,]+),r=(?<nonce>[^,]+).*)");
+    private static final Pattern FIRST = Pattern.compile(
+            "(?<header>n,(a=(?<authorization>[^,]*))?,)(?<bare>n=(?<user>[^,]+),r=(?<nonce>[^,]+)(?<extensions>.*))");
+    private static final Pattern DELEGATION_TOKEN = Pattern.compile(",tokenauth=(?i:true)(,|$)");
     private static final Pattern FINAL =
             Pattern.compile("(?<unproven>c=(?<header>[^,]+),r=(?<nonce>[^,]+).*),p=(?<proof>[^,]+)");
 
@@ -49,7 +50,11 @@ final class ScramExchange implements SaslExchange {
         Matcher first = matched(FIRST, message);
         String name = decoded(first.group("user"));
         String authorization = first.group("authorization");
-        ScramCredential credential = rules.credential(name, hash).orElseThrow(LoginRefusedException::new);
+        if (DELEGATION_TOKEN.matcher(first.group("extensions")).find()) {
+            throw LoginRefusedException.because("the cluster has no delegation tokens");
+        }
+        ScramCredential credential = rules.credential(name, hash)
+                .orElseThrow(() -> LoginRefusedException.because("this mechanism has no user " + name));
         if (authorization != null && !decoded(authorization).equals(name)) {
             throw new LoginRefusedException(
                     "Authentication failed: Client requested an authorization id that is different from username");
@@ -66,12 +71,12 @@ final class ScramExchange implements SaslExchange {
         byte[] header = begun.header.getBytes(StandardCharsets.UTF_8);
         if (!isExpected(last.group("nonce"), begun.nonce)
                 || !MessageDigest.isEqual(decodedBytes(last.group("header")), header)) {
-            throw new LoginRefusedException();
+            throw LoginRefusedException.because("the client has not repeated the nonce and the header exactly");
         }
         byte[] messages = (begun.messages + "," + last.group("unproven")).getBytes(StandardCharsets.UTF_8);
         byte[] clientKey = xor(decodedBytes(last.group("proof")), hash.sign(begun.credential.storedKey(), messages));
         if (!MessageDigest.isEqual(hash.hash(clientKey), begun.credential.storedKey())) {
-            throw new LoginRefusedException();
+            throw LoginRefusedException.because("wrong password for user " + begun.user);
         }
         user = Optional.of(begun.user);
         return "v=" + Base64.getEncoder().encodeToString(hash.sign(begun.credential.serverKey(), messages));
@@ -81,10 +86,14 @@ final class ScramExchange implements SaslExchange {
         return rules.acceptsRepeatedNonces() ? nonce.endsWith(expected) : nonce.equals(expected);
     }
 
+    private static LoginRefusedException malformed() {
+        return LoginRefusedException.because("the message does not have the form of RFC 5802");
+    }
+
     private static Matcher matched(Pattern pattern, String message) throws LoginRefusedException {
         Matcher matcher = pattern.matcher(message);
         if (!matcher.matches()) {
-            throw new LoginRefusedException();
+            throw malformed();
         }
         return matcher;
     }
@@ -98,13 +107,13 @@ final class ScramExchange implements SaslExchange {
         try {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new LoginRefusedException();
+            throw malformed();
         }
     }
 
     private static byte[] xor(byte[] proof, byte[] signature) throws LoginRefusedException {
         if (proof.length != signature.length) {
-            throw new LoginRefusedException();
+            throw malformed();
         }
         byte[] result = new byte[proof.length];
         for (int i = 0; i < result.length; i++) {

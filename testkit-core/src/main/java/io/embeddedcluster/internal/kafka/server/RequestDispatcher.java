@@ -148,7 +148,7 @@ public final class RequestDispatcher {
 
     ClientLogin newLogin(String listener, boolean isInternal) {
         boolean needsLogin = !isInternal && listener.startsWith("SASL_");
-        return new ClientLogin(needsLogin ? loginRules : LoginRules.NONE, host.clock(), loginRandom);
+        return new ClientLogin(needsLogin ? loginRules : LoginRules.NONE, host, loginRandom);
     }
 
     /** {@return the release that clients see} */
@@ -237,7 +237,7 @@ public final class RequestDispatcher {
             byte[] answer = login.take(token).token();
             pending.send(ByteBuffer.allocate(Integer.BYTES).putInt(0, answer.length), ByteBuffer.wrap(answer));
         } catch (LoginRefusedException e) {
-            host.timers().schedule(login.refusalDelay(), () -> pending.close(String.valueOf(e.getMessage())));
+            host.timers().schedule(login.refusalDelay(), () -> pending.close(e.reason()));
         }
     }
 
@@ -261,7 +261,7 @@ public final class RequestDispatcher {
                                 login.refusalDelay(),
                                 () -> request.refuseLast(
                                         ErrorCode.ILLEGAL_SASL_STATE, frame.api() + " in the middle of a login"));
-            case CLOSE -> pending.close(frame.api() + " without a valid login");
+            case CLOSE -> pending.close(login.closeReason(frame.api()));
         }
     }
 

@@ -24,6 +24,7 @@ public final class ClusterCommands {
         new ProduceCommand(cluster).addTo(commands);
         new SessionCommands(cluster).addTo(commands);
         new AclCommands(cluster).addTo(commands);
+        new TokenCommands(cluster).addTo(commands);
         new NetworkFaultCommands(handle).addTo(commands);
         new ClusterRequests(cluster).addTo(commands);
         new FaultCommands(handle).addTo(commands);

@@ -59,6 +59,9 @@ class RefusedCommandsTest {
             acls shop                           => the cluster has no users
             grant shop                          => grant shop (expected: grant <user> <acl>)
             revoke shop read topic orders       => the cluster has no users
+            token shop                          => the cluster has no users
+            token shop 1h 2h                    => token shop 1h 2h (expected: token <user> [<time>])
+            expired-token                       => expired-token (expected: expired-token <user>)
             sessions all                        => sessions all (expected: sessions)
             expire                              => expire (expected: expire <session>)
             expire 17                           => session: 17 (expected: its id, as in 0x1001a2b3c4d0000)

@@ -21,6 +21,7 @@ public final class HttpEndpoint implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
     private static final int NO_BODY = -1;
+    private static final int UNAUTHORIZED = 401;
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
     /** Answers requests. */
@@ -35,8 +36,9 @@ public final class HttpEndpoint implements AutoCloseable {
      * An HTTP request.
      *
      * @param path decoded, without the query
+     * @param authorization the header with the client's credentials; empty if there is none
      */
-    public record Request(String method, String path, String userAgent, String body) {}
+    public record Request(String method, String path, String userAgent, String authorization, String body) {}
 
     /**
      * An HTTP response.
@@ -86,12 +88,17 @@ public final class HttpEndpoint implements AutoCloseable {
     private static void answer(HttpExchange exchange, Handler handler) throws IOException {
         try (exchange) {
             String userAgent = exchange.getRequestHeaders().getFirst("User-Agent");
+            String authorization = exchange.getRequestHeaders().getFirst("Authorization");
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             Response response = handler.answer(new Request(
                     exchange.getRequestMethod(),
                     exchange.getRequestURI().getPath(),
                     userAgent == null ? "" : userAgent,
+                    authorization == null ? "" : authorization,
                     body));
+            if (response.status() == UNAUTHORIZED) { // RFC 9110, section 15.5.2
+                exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"embedded-cluster\"");
+            }
             if (response.json().isEmpty()) {
                 exchange.sendResponseHeaders(response.status(), NO_BODY);
                 return;

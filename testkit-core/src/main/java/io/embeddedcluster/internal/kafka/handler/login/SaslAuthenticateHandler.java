@@ -46,9 +46,9 @@ public final class SaslAuthenticateHandler extends RequestHandler<SaslAuthentica
                     .authBytes(step.token())
                     .sessionLifetimeMs(step.lifetime().toMillis()));
         } catch (LoginRefusedException e) {
-            String reason = String.valueOf(e.getMessage());
-            SaslAuthenticateResponse response = refusal(ErrorCode.SASL_AUTHENTICATION_FAILED, reason);
-            timers.schedule(login.refusalDelay(), request.later(() -> request.respondLast(response, reason)));
+            SaslAuthenticateResponse response =
+                    refusal(ErrorCode.SASL_AUTHENTICATION_FAILED, String.valueOf(e.getMessage()));
+            timers.schedule(login.refusalDelay(), request.later(() -> request.respondLast(response, e.reason())));
         }
     }
 

@@ -38,9 +38,13 @@ public final class SaslHandshakeHandler extends RequestHandler<SaslHandshakeRequ
                 new SaslHandshakeResponse().errorCode(error.code()).mechanisms(login.mechanisms());
         if (error == ErrorCode.NONE) {
             request.respond(response);
+            return;
+        }
+        String reason = "SASL mechanism " + mechanism + " is not enabled, only " + login.mechanisms();
+        if (login.isRenewed()) {
+            request.closeConnection(reason); // observed: 4.4 sends no answer to a client that logs in again
         } else {
-            request.respondLast(
-                    response, "SASL mechanism " + mechanism + " is not enabled, only " + login.mechanisms());
+            request.respondLast(response, reason);
         }
     }
 
