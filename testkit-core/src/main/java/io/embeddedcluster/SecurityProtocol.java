@@ -4,7 +4,7 @@ package io.embeddedcluster;
 public enum SecurityProtocol {
     /** Without TLS, and without a login. */
     PLAINTEXT,
-    /** With TLS, and without a login. */
+    /** With TLS, and without a login. With the broker config {@code ssl.client.auth}, a certificate names the user of a client. */
     SSL,
     /** Without TLS. Clients log in. */
     SASL_PLAINTEXT,

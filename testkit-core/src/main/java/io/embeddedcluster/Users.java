@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
+import io.embeddedcluster.internal.engine.kafka.UserCertificate;
 import java.util.List;
 import java.util.Map;
 
@@ -29,7 +30,7 @@ public final class Users {
     }
 
     static IllegalStateException missing() {
-        return new IllegalStateException("the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL)");
+        return new IllegalStateException("the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL, or SSL with ssl.client.auth)");
     }
 
     Map<String, String> clientSettings(String name) {
@@ -66,7 +67,7 @@ public final class Users {
     }
 
     /**
-     * Removes a user. As in Kafka, its ACLs stay.
+     * Removes a user. As in Kafka, its ACLs stay, and its TLS certificate stays valid.
      *
      * @throws IllegalArgumentException if there is no such user
      */
@@ -94,6 +95,27 @@ public final class Users {
                         .orElseThrow(
                                 () -> new IllegalStateException(
                                         "the brokers take no tokens (expected: OAUTHBEARER in the broker config sasl.enabled.mechanisms)")));
+    }
+
+    /**
+     * Returns the TLS certificate of a user. {@link Cluster#clientProperties(String)} names it already. The certificate of the user {@code
+     * shop} has the name {@code CN=shop}. If the name of a user has an equals sign, it is the whole name of the certificate.
+     *
+     * @throws IllegalArgumentException if there is no such user
+     * @throws IllegalStateException if the broker config {@code ssl.client.auth} is {@code none}, which is the default
+     */
+    public ClientCertificate certificate(String name) {
+        return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.VALID));
+    }
+
+    /** Returns a {@linkplain #certificate certificate} of a user that is no longer valid. */
+    public ClientCertificate expiredCertificate(String name) {
+        return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.EXPIRED));
+    }
+
+    /** Returns a {@linkplain #certificate certificate} of a user from an issuer that the brokers do not trust. */
+    public ClientCertificate certificateOfUnknownIssuer(String name) {
+        return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.OF_UNKNOWN_ISSUER));
     }
 
     /**

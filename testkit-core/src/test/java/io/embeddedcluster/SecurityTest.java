@@ -200,7 +200,7 @@ class SecurityTest {
             properties.setProperty("bootstrap.servers", cluster.bootstrapServers());
             properties.setProperty("security.protocol", "SSL");
             assertThatThrownBy(() -> askForTopics(properties)).isInstanceOf(SslAuthenticationException.class);
-            awaitInJournal(cluster, "certificate_unknown");
+            awaitInJournal(cluster, "the client does not accept the certificate of the node");
         }
     }
 
@@ -214,7 +214,7 @@ class SecurityTest {
             String complaint = switch (flaw) {
                 case "expired" -> "validity check failed";
                 case "other host" -> "No subject alternative";
-                default -> "signature check failed";
+                default -> "unable to find valid certification path";
             };
             try (Fault wrong = switch (flaw) {
                 case "expired" -> certificate.expired();
@@ -260,7 +260,7 @@ class SecurityTest {
         assertThatThrownBy(() -> Cluster.builder().user("orders", "secret").start())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("users: [orders], but security: PLAINTEXT (expected: SASL_PLAINTEXT or SASL_SSL if there"
-                        + " are users)");
+                        + " are users, or SSL with ssl.client.auth)");
         assertThatThrownBy(() -> Cluster.builder().user("orders", "secret").user("orders", "other"))
                 .hasMessageContaining("named twice");
         assertThatThrownBy(() -> Cluster.builder()

@@ -3,6 +3,8 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.fault.CertificateFaults;
+import io.embeddedcluster.fault.Fault;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -65,6 +67,20 @@ class TrustStoreTest {
             }
             plain.getOutputStream().write(WORD);
             assertThat(plain.getInputStream().readAllBytes()).isEqualTo(ANSWER);
+        }
+    }
+
+    @Test
+    void aRenewedCertificateReplacesAnExpiredOne() throws Exception {
+        CertificateFaults certificate = cluster.faults().certificate(cluster.quorumNode(1));
+        certificate.expired();
+        try (SSLSocket socket = connect(trusted())) {
+            assertThatThrownBy(socket::startHandshake).hasStackTraceContaining("validity check failed");
+        }
+        try (Fault renewed = certificate.renewed();
+                SSLSocket socket = connect(trusted())) {
+            socket.startHandshake();
+            assertThat(renewed.timesFired()).isOne();
         }
     }
 

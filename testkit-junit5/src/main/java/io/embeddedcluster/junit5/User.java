@@ -14,7 +14,7 @@ public @interface User {
     /** {@return the user's name} */
     String name();
 
-    /** {@return the user's password} */
+    /** {@return the user's password; with mutual TLS, also the password of the user's key store} */
     String password();
 
     /**

@@ -1,7 +1,7 @@
 package io.embeddedcluster.fault;
 
 /**
- * Gives one node a wrong TLS certificate. Clients that connect later see it, and connections that are open stay open. Made by
+ * Gives one node a wrong or a renewed TLS certificate. Clients that connect later see it, and connections that are open stay open. Made by
  * {@link Faults#certificate}. Threading: as {@link Faults}.
  */
 public interface CertificateFaults {
@@ -18,4 +18,9 @@ public interface CertificateFaults {
 
     /** Shows a certificate that was issued by an authority that clients do not know. */
     Fault ofUnknownIssuer();
+
+    /** Shows another valid certificate, with a new key and a new serial number. It also replaces a wrong certificate. */
+    default Fault renewed() {
+        throw LaterMethod.missingIn(this, "renewed");
+    }
 }

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import java.util.function.Supplier;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Gives an application context a Kafka cluster. */
 enum KafkaSpringSystem implements SpringSystem<KafkaHandle> {
@@ -18,9 +19,10 @@ enum KafkaSpringSystem implements SpringSystem<KafkaHandle> {
         ClusterBeans.register(context, Cluster.class, () -> kafka.get().cluster());
         ClusterPlan plan = ((KafkaClusterSpec) spec).plan();
         if (!plan.access().isOpen()) {
-            context.getEnvironment().getPropertySources().addFirst(new ClientProperties(plan.access(), kafka));
-        }
-        if (plan.brokers() > 0) {
+            ConfigurableEnvironment environment = context.getEnvironment();
+            environment.getPropertySources().addFirst(new ClientProperties(plan.access(), kafka));
+            environment.getPropertySources().addFirst(new SecuredConnection(plan.access(), environment, kafka));
+        } else if (plan.brokers() > 0) {
             KafkaConnection.type().ifPresent(type -> registerConnection(context, type, kafka));
         }
     }

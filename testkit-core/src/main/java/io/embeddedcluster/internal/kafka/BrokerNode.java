@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.kafka.acl.AclStore;
 import io.embeddedcluster.internal.kafka.acl.Authorizer;
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.DynamicBrokerConfig;
 import io.embeddedcluster.internal.kafka.controller.ConfigAlterer;
 import io.embeddedcluster.internal.kafka.controller.Controller;
@@ -28,6 +29,7 @@ import io.embeddedcluster.internal.kafka.handler.partitions.PartitionHandlers;
 import io.embeddedcluster.internal.kafka.handler.records.RecordHandlers;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
+import io.embeddedcluster.internal.kafka.login.PrincipalRules;
 import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
@@ -191,6 +193,9 @@ public final class BrokerNode {
         }
         quotas = new QuotaStore(host, tree, this::securityRead);
         dispatcher.throttleClients(new QuotaAccounts(host, spec.config(), quotas));
+        if (spec.config().explicit().containsKey(BrokerConfig.PRINCIPAL_RULES)) {
+            dispatcher.mapCertificates(new PrincipalRules(spec.config()));
+        }
         idleConnections =
                 new IdleConnections(host, Duration.ofMillis(spec.config().longValue("connections.max.idle.ms")));
         Supplier<MetadataImage> image = watcher::image;

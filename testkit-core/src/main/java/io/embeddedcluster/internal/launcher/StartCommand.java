@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.launcher;
 
+import io.embeddedcluster.ClientCertificate;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.EngineCapability;
@@ -158,6 +159,21 @@ final class StartCommand implements Callable<Integer> {
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
             lines.add("broker.tls.ca=" + cluster.trustStore().pemPath());
+            if (cluster.clientProperties().containsKey("ssl.keystore.location")) {
+                lines.addAll(certificates(cluster));
+            }
+        }
+        return lines;
+    }
+
+    private static List<String> certificates(Cluster cluster) {
+        List<String> lines = new ArrayList<>();
+        for (String user : cluster.users().names()) {
+            ClientCertificate certificate = cluster.users().certificate(user);
+            // A name such as CN=shop,O=Example must not end the key.
+            String prefix = "user." + user.replaceAll("[=:\\s\\\\]", "_") + ".tls.";
+            lines.add(prefix + "certificate=" + certificate.pemPath());
+            lines.add(prefix + "key=" + certificate.keyPemPath());
         }
         boolean hasUsers = security == SecurityProtocol.SASL_PLAINTEXT || security == SecurityProtocol.SASL_SSL;
         if (hasUsers && cluster.users().hasTokens()) {

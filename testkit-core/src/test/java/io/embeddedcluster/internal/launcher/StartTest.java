@@ -233,6 +233,28 @@ class StartTest {
     }
 
     @Test
+    void printsTheCertificateAndTheKeyOfEachUser() throws Exception {
+        Process process = start(
+                "--security=ssl",
+                "--broker-config=ssl.client.auth=required",
+                "--user=shop:secret",
+                "--user=CN=billing,O=Example:money");
+        Properties announced = new Properties();
+        announced.load(new StringReader(String.join("\n", readUntilReady(process.inputReader()))));
+
+        for (String user : List.of("shop", "CN_billing,O_Example")) {
+            assertThat(Path.of(announced.getProperty("user." + user + ".tls.certificate")))
+                    .content()
+                    .startsWith("-----BEGIN CERTIFICATE-----");
+            assertThat(Path.of(announced.getProperty("user." + user + ".tls.key")))
+                    .content()
+                    .startsWith("-----BEGIN PRIVATE KEY-----");
+        }
+        process.outputWriter().close();
+        assertEnds(process, 0);
+    }
+
+    @Test
     void readyFileTellsOfNoClusterThatIsGone() throws Exception {
         Path readyFile = directory.resolve("cluster.properties");
         Files.writeString(readyFile, "bootstrap.servers=127.0.0.1:1\n");

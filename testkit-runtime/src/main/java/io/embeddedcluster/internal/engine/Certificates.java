@@ -9,4 +9,11 @@ public interface Certificates {
      * @throws IllegalStateException if the node has no certificate
      */
     Disturbance show(String node, CertificateFlaw flaw);
+
+    /**
+     * Makes a node show its clients another valid certificate, until the caller ends the returned disturbance.
+     *
+     * @throws IllegalStateException if the node has no certificate
+     */
+    Disturbance renew(String node);
 }

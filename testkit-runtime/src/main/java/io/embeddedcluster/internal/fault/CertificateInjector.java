@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.engine.CertificateFlaw;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeCapability;
 
-/** Gives one node wrong certificates. Threading: any thread but an event loop. */
+/** Gives one node wrong or renewed certificates. Threading: any thread but an event loop. */
 record CertificateInjector(Engine engine, ActiveFaults active, String node) implements CertificateFaults {
 
     @Override
@@ -25,6 +25,13 @@ record CertificateInjector(Engine engine, ActiveFaults active, String node) impl
     @Override
     public Fault ofUnknownIssuer() {
         return show("is of an unknown issuer", new CertificateFlaw.UnknownIssuer());
+    }
+
+    @Override
+    public Fault renewed() {
+        String description = "certificate of " + node + " is renewed";
+        active.require(NodeCapability.CERTIFICATE_FAULTS, description);
+        return active.add(description, engine.certificates().renew(node));
     }
 
     private Fault show(String what, CertificateFlaw flaw) {

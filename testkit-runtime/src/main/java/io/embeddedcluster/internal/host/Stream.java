@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.host;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * One end of an ordered, bidirectional stream of bytes, like a TCP connection.
@@ -17,6 +18,14 @@ public interface Stream {
 
     /** {@return the other end, such as {@code broker-2} or {@code client 127.0.0.1:40112}} */
     String peer();
+
+    /**
+     * Returns the distinguished name in the TLS certificate of the other end, in the form of RFC 2253. It is known when the first bytes
+     * arrive. Empty if the node has not asked for a certificate, or if the client has shown none.
+     */
+    default Optional<String> certificateName() {
+        return Optional.empty();
+    }
 
     /** {@return whether the other end is a node of this cluster, and not a client or an outside server} */
     boolean isInternal();

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Changes the ACLs of users through a broker, as an administrator does, and waits until the brokers obey the change. */
 final class BrokerAcls implements UserAcls {
@@ -32,18 +33,20 @@ final class BrokerAcls implements UserAcls {
      * Returns the ACLs that texts give to users.
      *
      * @param texts the key is the name of the user
+     * @param principalName returns the name under which the brokers know a user
      * @throws IllegalArgumentException if a text is not an ACL
      */
-    static List<Acl> parse(Map<String, List<String>> texts) {
+    static List<Acl> parse(Map<String, List<String>> texts, UnaryOperator<String> principalName) {
         List<Acl> acls = new ArrayList<>();
-        texts.forEach((user, its) -> its.forEach(text -> acls.addAll(AclText.parse(user, text))));
+        texts.forEach((user, its) -> its.forEach(text -> acls.addAll(AclText.parse(principalName.apply(user), text))));
         return acls;
     }
 
     @Override
     public List<String> of(String user) {
+        String principal = Acl.principalOf(cluster.principalName(user));
         return present().stream()
-                .filter(acl -> acl.principal().equals(Acl.principalOf(user)))
+                .filter(acl -> acl.principal().equals(principal))
                 .map(AclText::of)
                 .sorted()
                 .toList();
@@ -51,7 +54,7 @@ final class BrokerAcls implements UserAcls {
 
     @Override
     public void grant(String user, String text) {
-        add(AclText.parse(user, text));
+        add(AclText.parse(cluster.principalName(user), text));
     }
 
     void add(List<Acl> acls) {
@@ -61,7 +64,7 @@ final class BrokerAcls implements UserAcls {
 
     @Override
     public void revoke(String user, String text) {
-        List<Acl> acls = AclText.parse(user, text);
+        List<Acl> acls = AclText.parse(cluster.principalName(user), text);
         if (!present().containsAll(acls)) {
             throw new IllegalArgumentException(
                     "user " + user + " has no ACL \"" + text + "\" (expected: one of " + of(user) + ")");

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.kafka.BrokerNode;
@@ -56,6 +57,7 @@ final class NodeSpecs {
     private final KafkaRelease release;
     private final BrokerConfigs brokerConfigs;
     private final Users users;
+    private final @Nullable MutualTls mutualTls;
     private final List<Acl> acls;
     private final SaslMechanism mechanism;
     private final @Nullable SignedTokens tokens;
@@ -74,13 +76,15 @@ final class NodeSpecs {
         this.firstLeader = firstLeader(plan, seed);
         this.release = KafkaRelease.named(plan.kafkaVersion());
         this.brokerConfigs = BrokerConfigs.of(plan.brokerIds(), withAuthorizer(release.configure(plan.brokerConfig())));
+        requireUseOfPrincipalRules();
+        this.mutualTls = plan.access().hasCertificates() ? new MutualTls(plan.access(), brokerConfigs.ofAdded()) : null;
         this.acls = plan.access().acls().isEmpty()
                 ? List.of()
-                : BrokerAcls.parse(plan.access().acls());
+                : BrokerAcls.parse(plan.access().acls(), this::principalName);
         brokerConfigs.byId().values().forEach(release::check);
         this.users = new Users(plan.access().users());
         this.mechanism = commonMechanism();
-        this.tokens = plan.access().needsLogin() && offersTokens() ? tokens(seed) : null;
+        this.tokens = plan.access().hasLogin() && offersTokens() ? tokens(seed) : null;
         requireSameAuthorizer();
         this.quorumConfig = QuorumConfig.of(plan.quorumConfig());
         this.outsideServers = plan.isQuorumOutside()
@@ -107,6 +111,32 @@ final class NodeSpecs {
                         + " is empty for a broker, or set for a single broker (expected: the same value for all brokers, and "
                         + AuthorizerConfig.STANDARD + " if users have ACLs)");
             }
+        }
+    }
+
+    private void requireUseOfPrincipalRules() {
+        if (plan.brokerConfig().containsKey(BrokerConfig.PRINCIPAL_RULES)
+                && (!plan.access().hasCertificates() || !plan.access().listeners().contains("SSL"))) {
+            throw new IllegalArgumentException(BrokerConfig.PRINCIPAL_RULES
+                    + " is set, but no certificate names a principal (expected: security SSL, and "
+                    + BrokerConfig.CLIENT_AUTH + "=required or requested)");
+        }
+    }
+
+    /** {@return the name under which the brokers know a user, without {@code User:}} */
+    String principalName(String user) {
+        return mutualTls == null ? user : mutualTls.principalName(user);
+    }
+
+    /** {@return what a port with TLS demands of clients} */
+    TlsPolicy brokerTls() {
+        return mutualTls == null ? TlsPolicy.REQUIRED : mutualTls.policy();
+    }
+
+    /** Deletes the files with the certificates of the users. */
+    void deleteCertificates() {
+        if (mutualTls != null) {
+            mutualTls.close();
         }
     }
 
@@ -202,7 +232,7 @@ final class NodeSpecs {
      * @param issuer the result of {@link #openIssuer}
      */
     BrokerAccess access(Optional<TrustStoreFile> trustStore, Optional<TokenIssuer> issuer) {
-        return new BrokerAccess(plan.access(), users, mechanism, trustStore, issuer);
+        return new BrokerAccess(plan.access(), users, mechanism, trustStore, issuer, mutualTls);
     }
 
     /** {@return whether quorum nodes accept TLS from clients} */

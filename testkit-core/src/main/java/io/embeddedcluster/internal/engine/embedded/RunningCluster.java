@@ -181,7 +181,7 @@ public final class RunningCluster {
                 live.addPort(broker(id), port(plan.brokerPortBase(), id + index * ClusterPlan.LISTENER_PORT_DISTANCE));
             }
             if (plan.access().over(listeners.get(index)).needsTls()) {
-                broker(id).useTls(index, TlsPolicy.REQUIRED);
+                broker(id).useTls(index, specs.brokerTls());
             }
         }
     }
@@ -449,6 +449,11 @@ public final class RunningCluster {
         return specs.hasAuthorizer();
     }
 
+    /** {@return the name under which the brokers know a user, without {@code User:}} */
+    String principalName(String user) {
+        return specs.principalName(user);
+    }
+
     /** {@return how clients reach the brokers} */
     BrokerAccess access() {
         return specs.access(trustStore(), issuer);
@@ -469,6 +474,7 @@ public final class RunningCluster {
         if (trusted != null) {
             trusted.close();
         }
+        specs.deleteCertificates();
         if (issuer.isPresent()) {
             issuer.get().close();
         }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,11 +14,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param protocol PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, as for Kafka's {@code security.protocol}
  * @param extraListeners the protocols of further listeners, each with its own port
- * @param users the passwords of the users; the key is the name. Without one, a protocol with a login has a user of its own
+ * @param users the passwords of the users; the key is the name. Without one, a protocol with a login or with
+ *     certificates of clients has a user of its own
  * @param acls the ACLs at the start, as in {@code read topic orders}; the key is the name of a user. If there is one, brokers check rights
+ * @param hasCertificates whether the brokers ask clients for TLS certificates, so that each user has one
  */
 public record ClientAccess(
-        String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls) {
+        String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls, boolean hasCertificates) {
 
     private static final String NO_SECURITY = "PLAINTEXT";
     private static final List<String> PROTOCOLS = List.of(NO_SECURITY, "SSL", "SASL_PLAINTEXT", "SASL_SSL");
@@ -29,10 +32,22 @@ public record ClientAccess(
     /** Copies the users. {@link Engines#start} checks them. */
     public ClientAccess {
         extraListeners = List.copyOf(extraListeners);
-        users = hasLogin(protocol, extraListeners) && users.isEmpty()
+        users = (hasLogin(protocol, extraListeners) || hasCertificates) && users.isEmpty()
                 ? ONLY_USER
                 : Collections.unmodifiableMap(new LinkedHashMap<>(users));
         acls = Collections.unmodifiableMap(new LinkedHashMap<>(acls));
+    }
+
+    /** Describes brokers that ask for no certificates. */
+    public ClientAccess(String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls) {
+        this(protocol, extraListeners, users, acls, false);
+    }
+
+    /** Returns how clients connect to brokers with these configs. */
+    ClientAccess with(Map<String, String> brokerConfig) {
+        String demand = brokerConfig.get(BrokerConfig.CLIENT_AUTH);
+        return new ClientAccess(
+                protocol, extraListeners, users, acls, demand != null && !demand.strip().equals("none"));
     }
 
     private static boolean needsLogin(String protocol) {
@@ -64,7 +79,7 @@ public record ClientAccess(
     public ClientAccess over(String listener) {
         List<String> others = listeners();
         others.remove(listener);
-        return new ClientAccess(listener, others, users, acls);
+        return new ClientAccess(listener, others, users, acls, hasCertificates);
     }
 
     /** {@return whether clients must log in} */
@@ -75,6 +90,16 @@ public record ClientAccess(
     /** {@return whether clients must use TLS} */
     public boolean needsTls() {
         return protocol.endsWith("SSL");
+    }
+
+    /** {@return whether clients show a certificate; those of another listener may, even if these do not} */
+    public boolean showsCertificates() {
+        return hasCertificates && needsTls();
+    }
+
+    /** {@return whether clients log in or show a certificate} */
+    public boolean identifiesUsers() {
+        return needsLogin() || showsCertificates();
     }
 
     /** {@return whether clients need neither TLS nor a login} */
@@ -91,6 +116,9 @@ public record ClientAccess(
         if (needsTls()) {
             names.addAll(List.of("ssl.truststore.location", "ssl.truststore.password", "ssl.truststore.type"));
         }
+        if (showsCertificates()) {
+            names.addAll(UserCertificate.SETTING_NAMES);
+        }
         if (needsLogin()) {
             names.addAll(List.of("sasl.mechanism", "sasl.jaas.config"));
             names.addAll(List.of("sasl.login.callback.handler.class", "sasl.oauthbearer.token.endpoint.url"));
@@ -106,9 +134,13 @@ public record ClientAccess(
             throw new IllegalArgumentException("security: " + protocol + ", extraListeners: " + extraListeners
                     + " (expected: each protocol once)");
         }
-        if (!hasLogin() && !users.isEmpty()) {
+        if (hasCertificates && !hasTls()) {
+            throw new IllegalArgumentException(
+                    BrokerConfig.CLIENT_AUTH + " is set, but security: " + protocol + " (expected: SSL or SASL_SSL)");
+        }
+        if (!hasLogin() && !hasCertificates && !users.isEmpty()) {
             throw new IllegalArgumentException("users: " + users.keySet() + ", but security: " + protocol
-                    + " (expected: SASL_PLAINTEXT or SASL_SSL if there are users)");
+                    + " (expected: SASL_PLAINTEXT or SASL_SSL if there are users, or SSL with ssl.client.auth)");
         }
         users.forEach(ClientAccess::requireUser);
         for (String user : acls.keySet()) {

@@ -21,4 +21,11 @@ public interface ClientUsers {
 
     /** {@return the tokens of the users; empty if no broker offers OAUTHBEARER} */
     Optional<ClientTokens> tokens();
+
+    /**
+     * Returns a TLS certificate of a user.
+     *
+     * @throws IllegalStateException if the brokers ask for no certificates
+     */
+    UserCertificate certificate(String name, UserCertificate.Kind kind);
 }

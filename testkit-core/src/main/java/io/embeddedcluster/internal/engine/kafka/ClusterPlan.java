@@ -73,6 +73,7 @@ public record ClusterPlan(
             brokerConfig.putIfAbsent(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT, OUTSIDE_SESSION_TIMEOUT_MILLIS);
         }
         brokerConfig = Collections.unmodifiableMap(brokerConfig);
+        access = access.with(brokerConfig);
         quorumConfig = Collections.unmodifiableMap(new LinkedHashMap<>(quorumConfig));
     }
 

@@ -43,6 +43,12 @@ public final class BrokerConfig implements ConfigReader {
     /** The session timeout of a broker, in milliseconds. After this time without a sign of life, the ensemble declares the broker dead. */
     public static final String ZOOKEEPER_SESSION_TIMEOUT = "zookeeper.session.timeout.ms";
 
+    /** Whether a broker asks its clients for TLS certificates. */
+    public static final String CLIENT_AUTH = "ssl.client.auth";
+
+    /** The rules that turn the name in a client's certificate into the name of a principal. */
+    public static final String PRINCIPAL_RULES = "ssl.principal.mapping.rules";
+
     private static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
 
     /** The {@code replica.selector.class} that sends consumers to a replica in their own rack. */

@@ -65,6 +65,8 @@ final class BrokerConfigDefinitions {
                 listOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"));
         all.add("sasl.oauthbearer.clock.skew.seconds", ConfigType.INT, "30", atLeast(0));
         all.add("socket.request.max.bytes", ConfigType.INT, "104857600", atLeast(1));
+        all.add(BrokerConfig.CLIENT_AUTH, ConfigType.STRING, "none", oneOf("required", "requested", "none"));
+        all.add(BrokerConfig.PRINCIPAL_RULES, ConfigType.STRING, "DEFAULT", ConfigRule.NONE);
         all.add(AuthorizerConfig.SUPER_USERS, ConfigType.STRING, null, ConfigRule.NONE);
         all.add("telemetry.max.bytes", ConfigType.INT, "1048576", atLeast(1));
         all.add(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT, ConfigType.INT, "200", atLeast(1));

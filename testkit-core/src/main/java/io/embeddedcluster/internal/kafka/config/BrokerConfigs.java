@@ -53,6 +53,10 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
                             + " (expected: broker-" + ids.get(0) + " to broker-" + ids.get(ids.size() - 1)
                             + " before a config's name)");
                 }
+                if (ofOne.group(2).startsWith("ssl.")) {
+                    throw new IllegalArgumentException(
+                            "brokerConfig: " + key + "=" + value + " (expected: the same value for all brokers)");
+                }
                 its.put(ofOne.group(2), value);
             }
         });

@@ -53,6 +53,20 @@ public final class ClientLogin {
     }
 
     /**
+     * The client has shown a TLS certificate with this name. The certificate names the user only if the client does not log in by SASL.
+     *
+     * @throws LoginRefusedException if no rule gives this name a principal
+     */
+    public void takeCertificate(String name, PrincipalRules principals) throws LoginRefusedException {
+        if (rules.mechanisms().isEmpty()) {
+            user = principals
+                    .apply(name)
+                    .orElseThrow(() -> new LoginRefusedException(
+                            "no rule of ssl.principal.mapping.rules matches the certificate of the client, " + name));
+        }
+    }
+
+    /**
      * The client sends a request.
      *
      * @param isVersionServed whether the broker serves the request in this version

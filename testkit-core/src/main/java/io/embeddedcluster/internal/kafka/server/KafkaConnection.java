@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
+import io.embeddedcluster.internal.kafka.login.LoginRefusedException;
 import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
 import io.embeddedcluster.internal.kafka.wire.WireFormatException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,9 @@ public final class KafkaConnection implements StreamHandler {
     /** Room for one request that is not long, with its length field. */
     static final int MAX_WAITING_BYTES = KafkaFrameDecoder.LONG_FRAME_BYTES + Integer.BYTES;
 
+    /** RFC 8446, section 5.1: the first two bytes of a TLS handshake. A request that begins with them would be longer than 352 MiB. */
+    private static final short TLS_HANDSHAKE = 0x1603;
+
     private final Stream stream;
     private final RequestDispatcher dispatcher;
     private final Host host;
@@ -43,6 +47,7 @@ public final class KafkaConnection implements StreamHandler {
     private ClientSoftware software = ClientSoftware.UNKNOWN;
     private ConnectionState state = new ConnectionState.Idle();
     private Timers.@Nullable Timer unmuting;
+    private boolean isNew = true;
     private boolean reading = true;
     private boolean dispatching;
 
@@ -75,12 +80,29 @@ public final class KafkaConnection implements StreamHandler {
     @Override
     public void onBytes(ByteBuffer bytes) {
         lastActivityNanos = host.clock().nanos();
+        if (isNew) {
+            isNew = false;
+            onFirstBytes(bytes);
+        }
         if (hasEnded()) {
             return;
         }
         received.add(bytes);
         state.onBytes();
         serveNext();
+    }
+
+    private void onFirstBytes(ByteBuffer bytes) {
+        Optional<String> certificateName = stream.certificateName();
+        if (bytes.remaining() >= Short.BYTES && bytes.getShort(bytes.position()) == TLS_HANDSHAKE) {
+            refuse("the client began a TLS handshake, but this port has no TLS");
+        } else if (certificateName.isPresent()) {
+            try {
+                login.takeCertificate(certificateName.get(), dispatcher.principalRules());
+            } catch (LoginRefusedException e) {
+                refuse(String.valueOf(e.getMessage()));
+            }
+        }
     }
 
     @Override

@@ -7,10 +7,12 @@ import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.kafka.acl.Authorizer;
 import io.embeddedcluster.internal.kafka.acl.Caller;
 import io.embeddedcluster.internal.kafka.acl.Rights;
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.login.LoginRefusedException;
 import io.embeddedcluster.internal.kafka.login.LoginRules;
+import io.embeddedcluster.internal.kafka.login.PrincipalRules;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.quota.QuotaAccounts;
@@ -53,6 +55,7 @@ public final class RequestDispatcher {
     private @Nullable Authorizer authorizer;
     private @Nullable ExchangeObserver observer;
     private @Nullable QuotaAccounts quotas;
+    private @Nullable PrincipalRules principalRules;
 
     /**
      * Makes a dispatcher without handlers.
@@ -132,6 +135,15 @@ public final class RequestDispatcher {
         return isLogin
                 ? RequestMeter.NONE
                 : quotas.meter(request.login().user(), request.context().clientId());
+    }
+
+    /** Uses these rules, and not the default ones, for the names in the certificates of clients. */
+    public void mapCertificates(PrincipalRules rules) {
+        principalRules = rules;
+    }
+
+    PrincipalRules principalRules() {
+        return principalRules != null ? principalRules : new PrincipalRules(BrokerConfig.DEFAULTS);
     }
 
     Rights rightsOf(Request<?, ?> request) {

@@ -16,12 +16,24 @@ final class MachineCertificates implements Certificates {
 
     @Override
     public Disturbance show(String node, CertificateFlaw flaw) {
+        return show(slotWithTls(node), certificate(flaw));
+    }
+
+    @Override
+    public Disturbance renew(String node) {
+        return show(slotWithTls(node), ServerCertificate.renewed());
+    }
+
+    private NodeSlot<?> slotWithTls(String node) {
         NodeSlot<?> slot = live.slot(node);
         if (!slot.hasCertificate()) {
             throw new IllegalStateException(node
                     + " has no certificate, because its clients do not use TLS (expected: security SSL or SASL_SSL)");
         }
-        ServerCertificate certificate = certificate(flaw);
+        return slot;
+    }
+
+    private static Disturbance show(NodeSlot<?> slot, ServerCertificate certificate) {
         slot.show(certificate);
         return Disturbance.of(certificate::timesShown, () -> slot.withdraw(certificate));
     }

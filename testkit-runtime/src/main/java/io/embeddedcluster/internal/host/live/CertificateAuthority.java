@@ -16,20 +16,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.security.auth.x500.X500Principal;
 
 /**
- * Issues TLS certificates for the servers of this JVM.
+ * Issues TLS certificates for the servers of this JVM, and for their clients.
  *
- * <p>The JDK has no public API that creates certificates. Not modelled: revocation, client certificates.
+ * <p>The JDK has no public API that creates certificates. Not modelled: revocation. Threading: any thread.
  *
  * @spec https://www.rfc-editor.org/rfc/rfc5280 RFC 5280: X.509 Public Key Infrastructure Certificate
  */
-final class CertificateAuthority {
-
-    private static final String AUTHORITY_NAME = "Embedded Cluster Testkit CA";
+public final class CertificateAuthority {
 
     /** This machine. */
-    static final String LOCAL_HOST = "localhost";
+    public static final String LOCAL_HOST = "localhost";
 
     private static final String NO_CERTIFICATES = "this JDK cannot make EC certificates";
     private static final int VERSION_3 = 2;
@@ -47,14 +47,16 @@ final class CertificateAuthority {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
 
-    private static final CertificateAuthority SHARED = new CertificateAuthority();
+    private static final CertificateAuthority SHARED = new CertificateAuthority("Embedded Cluster Testkit CA");
 
+    private final byte[] name;
+    private final AtomicLong serials = new AtomicLong();
     private final PrivateKey key;
     private final byte[] keyIdentifier;
     private final X509Certificate certificate;
 
-    /** Makes an authority that no client knows yet. */
-    CertificateAuthority() {
+    private CertificateAuthority(String commonName) {
+        name = name(commonName);
         try {
             KeyPair keys = keys();
             key = keys.getPrivate();
@@ -65,44 +67,60 @@ final class CertificateAuthority {
                     criticalExtension(BASIC_CONSTRAINTS, Der.sequence(Der.yes())),
                     criticalExtension(KEY_USAGE, Der.bits(1, (byte) 0b0000_0110)),
                     extension(SUBJECT_KEY_IDENTIFIER, Der.octets(keyIdentifier)));
-            certificate = certificate(1, AUTHORITY_NAME, keys.getPublic(), extensions, now().plus(LIFE));
+            certificate = certificate(name, keys.getPublic(), extensions, now().plus(LIFE));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(NO_CERTIFICATES, e);
         }
     }
 
-    /** {@return the authority of this JVM, which clients trust} */
-    static CertificateAuthority shared() {
+    /** {@return the authority of this JVM, which clients and nodes trust} */
+    public static CertificateAuthority shared() {
         return SHARED;
     }
 
+    /** Returns a new authority that neither clients nor nodes trust. */
+    public static CertificateAuthority unknown() {
+        return new CertificateAuthority("Unknown CA");
+    }
+
     /**
-     * A certificate of a server, with its key.
+     * A certificate of a server or a client, with its key.
      *
      * @param issuer the certificate of the authority
      */
-    record Issued(PrivateKey key, X509Certificate certificate, X509Certificate issuer) {}
+    public record Issued(PrivateKey key, X509Certificate certificate, X509Certificate issuer) {}
 
     /**
-     * Issues a certificate.
+     * Issues the certificate of a server.
      *
      * @param host the only host that may use it; {@link #LOCAL_HOST} for each name and address of this machine
      * @param isExpired whether the certificate is no longer valid
      */
-    Issued issue(String host, boolean isExpired) {
+    public Issued issue(String host, boolean isExpired) {
         List<byte[]> names = new ArrayList<>(List.of(Der.implicit(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII))));
         if (host.equals(LOCAL_HOST)) {
             names.add(Der.implicit(IP_ADDRESS, new byte[] {127, 0, 0, 1}));
             names.add(Der.implicit(IP_ADDRESS, ipv6Loopback()));
         }
-        byte[] extensions = Der.sequence(
-                extension(AUTHORITY_KEY_IDENTIFIER, Der.sequence(Der.implicit(0, keyIdentifier))),
-                extension(SUBJECT_ALTERNATIVE_NAME, Der.sequence(names.toArray(byte[][]::new))));
+        byte[] hosts = extension(SUBJECT_ALTERNATIVE_NAME, Der.sequence(names.toArray(byte[][]::new)));
+        return issue(name(host), Der.sequence(issuerExtension(), hosts), isExpired);
+    }
+
+    /** Issues the certificate of a client with this name. */
+    public Issued issueToClient(X500Principal subject, boolean isExpired) {
+        return issue(subject.getEncoded(), Der.sequence(issuerExtension()), isExpired);
+    }
+
+    private byte[] issuerExtension() {
+        return extension(AUTHORITY_KEY_IDENTIFIER, Der.sequence(Der.implicit(0, keyIdentifier)));
+    }
+
+    private Issued issue(byte[] subject, byte[] extensions, boolean isExpired) {
         try {
-            KeyPair server = keys();
+            KeyPair owner = keys();
             Instant end = isExpired ? now().minus(MARGIN) : now().plus(LIFE);
             return new Issued(
-                    server.getPrivate(), certificate(2, host, server.getPublic(), extensions, end), certificate);
+                    owner.getPrivate(), certificate(subject, owner.getPublic(), extensions, end), certificate);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(NO_CERTIFICATES, e);
         }
@@ -137,15 +155,15 @@ final class CertificateAuthority {
         return Der.sequence(identifier, Der.yes(), Der.octets(contents));
     }
 
-    private X509Certificate certificate(int serial, String name, PublicKey owner, byte[] extensions, Instant end)
+    private X509Certificate certificate(byte[] subject, PublicKey owner, byte[] extensions, Instant end)
             throws GeneralSecurityException {
         byte[] toBeSigned = Der.sequence(
                 Der.explicit(0, Der.integer(VERSION_3)),
-                Der.integer(serial),
+                Der.integer(serials.incrementAndGet()),
                 ECDSA_WITH_SHA256,
-                name(AUTHORITY_NAME),
+                name,
                 Der.sequence(Der.time(end.minus(LIFE).minus(MARGIN)), Der.time(end)),
-                name(name),
+                subject,
                 owner.getEncoded(),
                 Der.explicit(3, extensions));
         Signature signature = Signature.getInstance("SHA256withECDSA");

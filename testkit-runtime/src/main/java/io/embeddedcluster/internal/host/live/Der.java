@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Base64;
 import java.util.Locale;
 
 /**
@@ -99,6 +100,12 @@ final class Der {
             out.write(arc & 0x7f);
         }
         return value(OBJECT_IDENTIFIER, out.toByteArray());
+    }
+
+    /** {@return a value as the text of a PEM file (RFC 7468)} */
+    static String pem(String label, byte[] value) {
+        String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(value);
+        return "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n";
     }
 
     private static byte[] value(int tag, byte[] contents) {

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.host.live;
 
-import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -11,6 +10,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 
 /** A certificate that nodes show to their clients. Threading: any thread. */
 public final class ServerCertificate {
@@ -31,15 +31,29 @@ public final class ServerCertificate {
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
             context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), new TrustManager[0], null);
+            context.init(keys.getKeyManagers(), trustInClients(), null);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this JDK rejects its own certificate", e);
         }
     }
 
+    private static TrustManager[] trustInClients() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setCertificateEntry("authority", CertificateAuthority.shared().certificate());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        return trust.getTrustManagers();
+    }
+
     /** {@return the certificate of all nodes of this JVM without a fault} */
     static ServerCertificate valid() {
         return Valid.SHARED;
+    }
+
+    /** Returns another valid certificate, with a new key. */
+    public static ServerCertificate renewed() {
+        return ofThisMachine(false);
     }
 
     /** Returns a certificate that is no longer valid. */
@@ -54,17 +68,22 @@ public final class ServerCertificate {
 
     /** Returns a certificate whose issuer clients do not know. */
     public static ServerCertificate ofUnknownIssuer() {
-        return new ServerCertificate(new CertificateAuthority().issue(CertificateAuthority.LOCAL_HOST, false));
+        return new ServerCertificate(CertificateAuthority.unknown().issue(CertificateAuthority.LOCAL_HOST, false));
     }
 
     private static ServerCertificate ofThisMachine(boolean isExpired) {
         return new ServerCertificate(CertificateAuthority.shared().issue(CertificateAuthority.LOCAL_HOST, isExpired));
     }
 
-    ChannelHandler newHandler() {
+    SslHandler newHandler(TlsPolicy policy) {
         timesShown.incrementAndGet();
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
+        if (policy == TlsPolicy.CERTIFICATE_REQUIRED) {
+            engine.setNeedClientAuth(true);
+        } else if (policy == TlsPolicy.CERTIFICATE_REQUESTED) {
+            engine.setWantClientAuth(true);
+        }
         return new SslHandler(engine);
     }
 

@@ -16,6 +16,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     private final Link outgoing;
     private final Consumer<TcpStream> whenOpen;
     private @Nullable StreamHandler handler;
+    private Optional<String> certificateName = Optional.empty();
     private boolean closed;
     private boolean reading = true;
     private boolean flushScheduled;
@@ -141,7 +143,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause.getCause() instanceof SSLException refusal) {
-            host.journal().record("tls-refused", "peer=" + peer + " reason=" + refusal.getMessage());
+            host.journal().record("tls-refused", "peer=" + peer + " reason=" + TlsHandshake.reason(refusal));
         }
         closedByPeer("connection to " + peer + " failed: " + cause.getMessage());
         channel.close();
@@ -274,6 +276,16 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     @Override
     public String peer() {
         return peer;
+    }
+
+    /** The TLS handshake has ended, and the client has shown a certificate with this name, or none. */
+    void certify(Optional<String> name) {
+        certificateName = name;
+    }
+
+    @Override
+    public Optional<String> certificateName() {
+        return certificateName;
     }
 
     @Override

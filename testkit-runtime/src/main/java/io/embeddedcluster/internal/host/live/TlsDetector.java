@@ -2,9 +2,11 @@ package io.embeddedcluster.internal.host.live;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandler;
+import javax.net.ssl.SSLException;
 
 /**
  * Looks at the first byte of a connection. If it begins a TLS handshake, this handler inserts decryption into the pipeline, so that the
@@ -35,13 +37,17 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof ByteBuf bytes && bytes.isReadable()) {
             boolean isTls = bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD;
-            if (!isTls && policy == TlsPolicy.REQUIRED) {
+            if (!isTls && policy != TlsPolicy.ACCEPTED) {
                 bytes.release();
-                context.writeAndFlush(Unpooled.wrappedBuffer(ALERT)).addListener(ChannelFutureListener.CLOSE);
+                context.writeAndFlush(Unpooled.wrappedBuffer(ALERT));
+                context.fireExceptionCaught(
+                        new DecoderException(new SSLException("the client sent plaintext, but this port needs TLS")));
                 return;
             }
             if (isTls) {
-                context.pipeline().addAfter(context.name(), "tls", certificate.newHandler());
+                SslHandler tls = certificate.newHandler(policy);
+                context.pipeline().addAfter(context.name(), "tls", tls);
+                context.pipeline().addBefore("tls", "tls-handshake", new TlsHandshake(tls));
             }
             context.pipeline().remove(this);
         }

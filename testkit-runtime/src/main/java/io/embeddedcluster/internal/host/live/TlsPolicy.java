@@ -7,5 +7,9 @@ public enum TlsPolicy {
     /** The node accepts TLS and plaintext on the same port. */
     ACCEPTED,
     /** The node refuses plaintext. */
-    REQUIRED
+    REQUIRED,
+    /** The node refuses plaintext, and asks clients for a certificate. It serves a client that shows none. */
+    CERTIFICATE_REQUESTED,
+    /** The node refuses plaintext, and clients without a certificate. */
+    CERTIFICATE_REQUIRED
 }

@@ -5,9 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 
 /**
  * Two temporary files with the certificate that TLS clients must trust: a Java key store, and a PEM file for other clients. {@link #close}
@@ -36,7 +34,7 @@ public final class TrustStoreFile implements AutoCloseable {
             Path path = temporaryFile(".p12");
             Files.write(path, OpenTrustStore.of("embedded-cluster-ca", authority));
             Path pemPath = temporaryFile(".pem");
-            Files.writeString(pemPath, pem(authority));
+            Files.writeString(pemPath, Der.pem("CERTIFICATE", authority.getEncoded()));
             return new TrustStoreFile(path, pemPath);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK cannot write a trust store", e);
@@ -49,12 +47,6 @@ public final class TrustStoreFile implements AutoCloseable {
         Path path = Files.createTempFile("embedded-cluster-trust", suffix);
         path.toFile().deleteOnExit();
         return path;
-    }
-
-    // RFC 7468, section 5.1
-    private static String pem(X509Certificate certificate) throws CertificateEncodingException {
-        String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded());
-        return "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n";
     }
 
     /** {@return the path of the Java key store} */
