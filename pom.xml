@@ -79,7 +79,7 @@
     <build.failOnWarning>true</build.failOnWarning>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- CI runs the simulations with many seeds too. -->
-    <test.excludedGroups>soak,seeds,redis-server</test.excludedGroups>
+    <test.excludedGroups>soak,seeds,redis-server,browser</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
     <test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
     <!-- So many test classes run at a time. -->

@@ -7,6 +7,8 @@ import io.embeddedcluster.internal.junit.Scope;
 import io.embeddedcluster.internal.junit.Shelf;
 import io.embeddedcluster.internal.junit.Shelf.ShelfCluster;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,6 +23,8 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A new system gets the whole behaviour of the JUnit extension from a short description of itself. */
 class ToyClusterTest {
+
+    private static final String PICTURE = "Picture of the run: ";
 
     @ToyCluster(seed = 4711)
     static class BaseTestCase {
@@ -96,6 +100,39 @@ class ToyClusterTest {
                 .contains("books=[]");
         Path file = Path.of(report.substring(report.lastIndexOf("File with the whole journal: ") + 29));
         assertThat(file).content().contains("toy-2 ", "shelf      built");
+        String page = report.lines()
+                .filter(line -> line.startsWith(PICTURE))
+                .findFirst()
+                .orElseThrow();
+        assertThat(Path.of(URI.create(page.substring(PICTURE.length()))))
+                .hasParent(file.getParent())
+                .content()
+                .startsWith("<!doctype html>")
+                .satisfies(html -> assertThat(html.split("class=\"run\">", -1))
+                        .as("a page and two runs")
+                        .hasSize(3));
+    }
+
+    @Test
+    void pageThatCannotBeWrittenDoesNotHideTheFailure() throws IOException {
+        Path page = Files.createDirectories(
+                Path.of("target", "surefire-reports", BlockedPageTestCase.class.getName() + ".fails.html"));
+
+        Throwable failure = failureOf(BlockedPageTestCase.class);
+
+        Files.delete(page);
+        assertThat(failure).hasMessage("no");
+        assertThat(failure.getSuppressed()[0].getMessage())
+                .contains(PICTURE + "could not be written: ", "books=[]", ".fails.journal.txt");
+    }
+
+    @ShelfCluster
+    static class BlockedPageTestCase {
+
+        @Test
+        void fails() {
+            throw new AssertionError("no");
+        }
     }
 
     private static Throwable failureOf(Class<?> testCase) {

@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ToyTest {
 
@@ -70,7 +72,7 @@ class ToyTest {
     }
 
     @Test
-    void theProgramObeysCommands() {
+    void theProgramObeysCommands(@TempDir Path directory) {
         CommandTable commands = new CommandTable("command");
         new NodeCommands(toy).addTo(commands);
         new HistoryCommands(toy).addTo(commands);
@@ -79,5 +81,8 @@ class ToyTest {
         assertThat(loop.obey("kill toy-2").line()).isEqualTo("ok");
         assertThat(loop.obey("status").line()).isEqualTo("ok toy-1=up toy-2=down toy-3=up faults=0");
         assertThat(loop.obey("check").line()).isEqualTo("ok 0 values");
+        Path page = directory.resolve("a run.html");
+        assertThat(loop.obey("report " + page).line()).isEqualTo("ok " + page);
+        assertThat(page).content().startsWith("<!doctype html>");
     }
 }

@@ -132,6 +132,9 @@ final class StartCommand implements Callable<Integer> {
             description = "The quorum node with the id n listens on port + n. The ports are random by default.")
     private int quorumPortBase;
 
+    @Option(names = "--history", description = "Record what the clients do, for the commands check and report.")
+    private boolean history;
+
     @Mixin
     private ProgramOptions options = new ProgramOptions();
 
@@ -211,6 +214,7 @@ final class StartCommand implements Callable<Integer> {
                 .kafkaVersion(kafkaVersion)
                 .security(security.get(0))
                 .extraListeners(security.subList(1, security.size()).toArray(new SecurityProtocol[0]))
+                .history(history)
                 .seed(options.seed())
                 .brokerPortBase(brokerPortBase)
                 .quorumPortBase(quorumPortBase);

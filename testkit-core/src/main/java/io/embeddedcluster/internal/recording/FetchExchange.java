@@ -72,13 +72,13 @@ final class FetchExchange implements Exchange {
             return Optional.of(new Fetched(
                     call, partition, isReadCommitted, offset, offset, offset, RecordBatch.NO_LEADER_EPOCH, List.of()));
         }
-        ByteBuffer[] parts = records.parts();
-        long firstOffset = new RecordBatch(parts[0]).baseOffset();
+        ByteBuffer batches = records.bytes(); // a single part can begin or end within a batch
+        long firstOffset = new RecordBatch(batches).baseOffset();
         List<AbortedStart> aborted = Stream.ofNullable(answer.abortedTransactions())
                 .flatMap(List::stream)
                 .map(each -> new AbortedStart(each.producerId(), each.firstOffset()))
                 .toList();
-        return lastBatch(parts[parts.length - 1])
+        return lastBatch(batches)
                 .map(last -> new Fetched(
                         call,
                         partition,

@@ -87,6 +87,7 @@ class MainTest {
             start --user a:b --user a:c          => 1 error user a is named twice (expected: each user once)
             demo --kills 0                       => 2 --kills: 0 (expected: 1 to 1000)
             demo --kills many                    => 2 Invalid value for option '--kills'
+            demo --report /nowhere/to/be         => 1 error --report: /nowhere/to/be (expected: a file in a writable directory
             demo --seconds 0                     => 2 --seconds: 0 (expected: at least 1)
             demo --seed lucky                    => 2 Invalid value for option '--seed'
             """;

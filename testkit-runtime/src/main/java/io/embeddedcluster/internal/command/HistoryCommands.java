@@ -1,8 +1,9 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.engine.ClusterHandle;
+import java.nio.file.Path;
 
-/** Commands that show the journal and run the check. */
+/** Commands that show the journal, run the check and write the report. */
 public final class HistoryCommands {
 
     private static final int JOURNAL_ENTRIES = 1_000;
@@ -18,5 +19,10 @@ public final class HistoryCommands {
     public void addTo(CommandTable commands) {
         commands.ask("journal", 0, words -> Json.of(cluster.journal().last(JOURNAL_ENTRIES)));
         commands.ask("check", 0, words -> cluster.check().summary());
+        commands.askWithText("report <file>", 1, words -> report(Path.of(words.get(0))));
+    }
+
+    private String report(Path file) {
+        return new ReportFile("report", file).write("Cluster", "", cluster).toString();
     }
 }

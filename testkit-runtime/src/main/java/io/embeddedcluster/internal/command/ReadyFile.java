@@ -34,17 +34,6 @@ public record ReadyFile(List<String> lines) {
      * @throws IllegalArgumentException if it cannot be written; the message gives the reason
      */
     public static void requireWritable(Path file) {
-        Path absolute = file.toAbsolutePath();
-        Path directory = absolute.getParent();
-        if (directory == null || !Files.isDirectory(directory) || !Files.isWritable(directory)) {
-            throw refused(file, "a file in a writable directory");
-        }
-        if (Files.isDirectory(absolute)) {
-            throw refused(file, "a file, not a directory");
-        }
-    }
-
-    private static IllegalArgumentException refused(Path file, String expected) {
-        return new IllegalArgumentException("--ready-file: " + file + " (expected: " + expected + ")");
+        OutputFiles.requireWritable("--ready-file", file);
     }
 }

@@ -36,6 +36,11 @@ public final class EventJournal implements Journal {
         this.startNanos = clusterNanos.getAsLong();
     }
 
+    /** {@return the present time on the clock of a journal, in microseconds; 0 for a journal without a clock} */
+    public static long microsOf(Journal journal) {
+        return journal instanceof EventJournal events ? events.nowMicros() : 0;
+    }
+
     /** {@return a journal for the events of one node} */
     public NodeJournal of(String node) {
         return (kind, detail) -> {

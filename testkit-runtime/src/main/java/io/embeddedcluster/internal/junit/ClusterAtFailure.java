@@ -26,7 +26,7 @@ public final class ClusterAtFailure extends Exception {
     private final String repeatCommand;
     private String explanation = "";
     private String clusters = "";
-    private String file = "";
+    private String files = "";
 
     private ClusterAtFailure(String repeatCommand) {
         super(null, null, false, false);
@@ -70,7 +70,7 @@ public final class ClusterAtFailure extends Exception {
                     () -> new ClusterAtFailure(test.map(RepeatCommand::of).orElse("")));
             HistoryAtFailure history = HistoryAtFailure.of(cluster, sinceMicros);
             report.clusters += history.report() + story(system, cluster, String.valueOf(failure.getMessage()));
-            test.ifPresent(context -> report.addContext(failure, system, cluster, context));
+            test.ifPresent(context -> report.addContext(failure, system, cluster, context, sinceMicros));
             report.options.put(seed, Long.toString(cluster.seed()));
             report.options.putAll(system.parameters().systemProperties());
             Throwable thrown = earlier.isPresent() || test.isEmpty() || system.keepsFailure(test.get())
@@ -87,12 +87,19 @@ public final class ClusterAtFailure extends Exception {
     }
 
     private void addContext(
-            Throwable failure, ClusterSystem<?, ?> system, ClusterHandle cluster, ExtensionContext test) {
+            Throwable failure,
+            ClusterSystem<?, ?> system,
+            ClusterHandle cluster,
+            ExtensionContext test,
+            long sinceMicros) {
         explanation += test.getTestInstance()
                 .flatMap(instance -> new UnmarkedFields(system).explain(failure, instance))
                 .map(text -> text + "\n")
                 .orElse("");
-        file = "\nFile with the whole journal: " + FailureFile.write(test, cluster, options.isEmpty());
+        boolean isFirst = options.isEmpty();
+        String journal = FailureFile.writeJournal(test, cluster, isFirst);
+        String page = FailureFile.writePage(test, cluster, isFirst, failure, sinceMicros);
+        files = "\nPicture of the run: " + page + "\nFile with the whole journal: " + journal;
     }
 
     @Override
@@ -100,7 +107,7 @@ public final class ClusterAtFailure extends Exception {
         String properties = options.entrySet().stream()
                 .map(option -> "-D" + option.getKey() + "=" + option.getValue())
                 .collect(Collectors.joining(" "));
-        return explanation + "To repeat this run with the same seed: " + repeatCommand + properties + clusters + file;
+        return explanation + "To repeat this run with the same seed: " + repeatCommand + properties + clusters + files;
     }
 
     /** Leaves out parts that the message of the failure already contains, as after a failed wait or check. */

@@ -1,8 +1,11 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.report.Report;
+import java.io.FileOutputStream;
 import java.io.FileWriter;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +15,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Writes the whole journal of a cluster to a file if its test failed. The file is next to the reports of the build, where CI collects them.
+ * Writes the whole journal of a cluster and its HTML report to files if its test failed. The files are next to the reports of the build,
+ * where CI collects them.
  */
 final class FailureFile {
 
@@ -22,13 +26,13 @@ final class FailureFile {
     private FailureFile() {}
 
     /**
-     * Writes the file, and reports its path to JUnit.
+     * Writes the journal, and reports its path to JUnit.
      *
      * @param isFirst true to replace the file of an earlier run; false to append the journal, because the file already has the journal of
      *     another cluster of this test
      * @return the path, or the reason why the file could not be written
      */
-    static String write(ExtensionContext test, ClusterHandle cluster, boolean isFirst) {
+    static String writeJournal(ExtensionContext test, ClusterHandle cluster, boolean isFirst) {
         Path file = reports().resolve(name(test) + ".journal.txt").toAbsolutePath();
         try {
             Files.createDirectories(file.getParent());
@@ -43,6 +47,32 @@ final class FailureFile {
             test.publishReportEntry("journal", file.toString());
         }
         return file.toString();
+    }
+
+    /**
+     * Writes the page.
+     *
+     * @param isFirst true to replace the file of an earlier run; false to add the cluster to the page of another cluster of this test
+     * @param beginMicros when the test began, on the clock of the journal
+     * @return the path as a URL, which terminals and IDEs can open, or the reason why the file could not be written
+     */
+    static String writePage(
+            ExtensionContext test, ClusterHandle cluster, boolean isFirst, Throwable failure, long beginMicros) {
+        try {
+            // In a URL, the # before the number of a run would end the path.
+            Path file = Files.createDirectories(reports()).resolve(name(test).replace("#", "") + ".html");
+            Report report = new Report(name(test), failure.toString(), beginMicros);
+            try (OutputStream out = new FileOutputStream(file.toFile(), !isFirst)) {
+                if (isFirst) {
+                    report.write(cluster, out);
+                } else {
+                    report.append(cluster, out);
+                }
+            }
+            return file.toUri().toString();
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            return "could not be written: " + e;
+        }
     }
 
     /** {@return the class and the method, with the number of the run if there are several} */

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.journal.EventJournal;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
@@ -89,8 +90,8 @@ abstract class FailureReports
     final void markBeginning(ExtensionContext test) {
         ClusterDeclaration.find(system, test)
                 .flatMap(ClusterDeclaration::runningCluster)
-                .flatMap(ClusterHandle::history)
-                .ifPresent(history -> ClusterDeclaration.store(system, test).put(History.class, history.nowMicros()));
+                .map(cluster -> EventJournal.microsOf(cluster.journal()))
+                .ifPresent(micros -> ClusterDeclaration.store(system, test).put(History.class, micros));
     }
 
     private static <C extends ClusterHandle> Throwable withCluster(

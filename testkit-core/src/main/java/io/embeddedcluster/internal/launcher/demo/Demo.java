@@ -11,6 +11,8 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.command.ReportFile;
+import io.embeddedcluster.internal.handle.KafkaHandle;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ final class Demo {
     private final int kills;
     private final Optional<Duration> storm;
     private final long seed;
+    private final Optional<ReportFile> page;
     private final PrintWriter out;
     private final Ledger ledger = new Ledger(PARTITIONS);
     private final Ledger copies = new Ledger(PARTITIONS);
@@ -65,11 +68,13 @@ final class Demo {
      *
      * @param kills how many brokers to kill
      * @param storm if present, how long to inject all kinds of faults instead
+     * @param page if present, the file for the picture of the run
      */
-    Demo(int kills, Optional<Duration> storm, long seed, PrintWriter out) {
+    Demo(int kills, Optional<Duration> storm, long seed, Optional<ReportFile> page, PrintWriter out) {
         this.kills = kills;
         this.storm = storm;
         this.seed = seed;
+        this.page = page;
         this.out = out;
     }
 
@@ -80,13 +85,25 @@ final class Demo {
                 .quorum(NODES)
                 .topic(topic(TOPIC))
                 .topic(topic(COPIES))
+                .history(page.isPresent())
                 .seed(seed)
                 .start()) {
             progress("3 brokers and 3 quorum nodes started, seed " + cluster.seed());
-            return underLoad(cluster, threads);
+            try {
+                DemoReport report = underLoad(cluster, threads);
+                writePage(cluster, report.held() ? "" : String.join("\n", report.lines()).strip());
+                return report;
+            } catch (TestkitException stuck) {
+                writePage(cluster, stuck.toString());
+                throw stuck;
+            }
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    private void writePage(Cluster cluster, String failure) {
+        page.ifPresent(file -> progress("picture of the run: " + file.write("Demo", failure, new KafkaHandle(cluster))));
     }
 
     private static TopicSpec topic(String name) {

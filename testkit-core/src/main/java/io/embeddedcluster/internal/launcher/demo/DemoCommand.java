@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.launcher.demo;
 
+import io.embeddedcluster.internal.command.ReportFile;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -41,6 +43,12 @@ public final class DemoCommand implements Callable<Integer> {
             description = "Seed of all random choices; 0 for a random seed.")
     private long seed;
 
+    @Option(
+            names = "--report",
+            paramLabel = "<file>",
+            description = "Record what the clients do, and write a picture of the run to this HTML file.")
+    private @Nullable Path reportFile;
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -57,7 +65,8 @@ public final class DemoCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--seconds: " + seconds + " (expected: at least 1)");
         }
         Optional<Duration> storm = isChaos ? Optional.of(Duration.ofSeconds(seconds)) : Optional.empty();
-        DemoReport report = new Demo(kills, storm, seed, spec.commandLine().getOut()).run();
+        Optional<ReportFile> page = Optional.ofNullable(reportFile).map(file -> new ReportFile("--report", file));
+        DemoReport report = new Demo(kills, storm, seed, page, spec.commandLine().getOut()).run();
         report.lines().forEach(spec.commandLine().getOut()::println);
         spec.commandLine().getOut().flush();
         return report.held() ? 0 : 1;

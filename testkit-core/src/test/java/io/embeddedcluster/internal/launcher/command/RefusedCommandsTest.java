@@ -49,6 +49,9 @@ class RefusedCommandsTest {
             records nothing                     => there is no topic nothing
             journal 10                          => journal 10 (expected: journal)
             check orders                        => check orders (expected: check)
+            report                              => report (expected: report <file>)
+            report .                            => report: . (expected: a file, not a directory)
+            report /nowhere/to/be               => report: /nowhere/to/be (expected: a file in a writable directory)
             await                               => await (expected: await in-sync <topic> | leaders <topic>
             await orders                        => unknown condition: orders (expected: one of in-sync, leaders
             await in-sync                       => in-sync (expected: in-sync <topic>)

@@ -1,0 +1,33 @@
+package io.embeddedcluster.internal.report;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import java.util.List;
+
+/**
+ * All that a page shows about one cluster. The scripts of the page read it as JSON, by the names of these components.
+ *
+ * @param seed as text, because JavaScript would round the number
+ * @param state the description of the cluster at the end
+ * @param notes what the page lacks, and why
+ * @param isRecorded whether the nodes recorded the operations of clients
+ */
+record Run(
+        String title,
+        String failure,
+        String seed,
+        String state,
+        long beginMicros,
+        long endMicros,
+        List<String> notes,
+        List<Span> faults,
+        List<Lane> nodes,
+        List<Lane> groups,
+        List<JournalEntry> journal,
+        boolean isRecorded,
+        OperationTable operations,
+        List<Finding> findings) {
+
+    /** The states of one node or group over time. */
+    record Lane(String name, List<Span> spans) {}
+}

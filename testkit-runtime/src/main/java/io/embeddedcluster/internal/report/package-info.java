@@ -1,0 +1,12 @@
+/**
+ * The picture of a run: one HTML file that shows the nodes, faults, clients and findings of a cluster of any system on one time axis. Entry
+ * class: {@link io.embeddedcluster.internal.report.Report}.
+ *
+ * <p>The classes decide what the page shows. The resources of this package draw it: {@code page.html} names the others.
+ *
+ * <p>Threading: any thread but an event loop.
+ */
+@NullMarked
+package io.embeddedcluster.internal.report;
+
+import org.jspecify.annotations.NullMarked;
