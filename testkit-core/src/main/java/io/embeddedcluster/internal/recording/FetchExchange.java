@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.recording;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
-import io.embeddedcluster.internal.kafka.record.RecordFormatException;
 import io.embeddedcluster.internal.kafka.server.Exchange;
 import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
@@ -14,7 +13,6 @@ import io.embeddedcluster.internal.operation.AbortedStart;
 import io.embeddedcluster.internal.operation.Call;
 import io.embeddedcluster.internal.operation.Fetched;
 import io.embeddedcluster.internal.operation.PartitionId;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,32 +70,20 @@ final class FetchExchange implements Exchange {
             return Optional.of(new Fetched(
                     call, partition, isReadCommitted, offset, offset, offset, RecordBatch.NO_LEADER_EPOCH, List.of()));
         }
-        ByteBuffer batches = records.bytes(); // a single part can begin or end within a batch
-        long firstOffset = new RecordBatch(batches).baseOffset();
+        BatchHeaders headers = new BatchHeaders(records.parts());
         List<AbortedStart> aborted = Stream.ofNullable(answer.abortedTransactions())
                 .flatMap(List::stream)
                 .map(each -> new AbortedStart(each.producerId(), each.firstOffset()))
                 .toList();
-        return lastBatch(batches)
+        return headers.last()
                 .map(last -> new Fetched(
                         call,
                         partition,
                         isReadCommitted,
                         offset,
-                        firstOffset,
+                        headers.firstOffset(),
                         last.lastOffset() + 1,
                         last.leaderEpoch(),
                         aborted));
-    }
-
-    /** A fault may have damaged the log. Then the consumer cannot read the batch either. */
-    private static Optional<RecordBatch> lastBatch(ByteBuffer wholeBatches) {
-        try {
-            return RecordBatch.split(wholeBatches).stream()
-                    .reduce((earlier, later) -> later)
-                    .filter(RecordBatch::isIntact);
-        } catch (RecordFormatException damaged) {
-            return Optional.empty();
-        }
     }
 }

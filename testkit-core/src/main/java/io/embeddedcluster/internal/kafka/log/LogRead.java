@@ -29,7 +29,7 @@ public record LogRead(
         return new LogRead(ErrorCode.OFFSET_OUT_OF_RANGE, 0, offset, false, () -> NO_BYTES);
     }
 
-    /** {@return whole batches, shared with the log; the first may begin before the requested offset} */
+    /** {@return whole batches, shared with the log; a buffer may end within a batch, and the first batch may begin before the requested offset} */
     public ByteBuffer[] parts() {
         return source.get();
     }
