@@ -77,6 +77,7 @@ final class ArchitectureLayers {
             ".internal.zookeeper.client",
             ".internal.zookeeper.wire",
             ".internal.promise",
+            ".linearizability",
             ".internal.junit",
             ".internal.junit.cluster",
             ".internal.command",

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethod;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.dependOnClassesThat;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -84,6 +85,7 @@ class ArchitectureTest {
         "io.embeddedcluster.fault..",
         "io.embeddedcluster.history..",
         "io.embeddedcluster.check..",
+        "io.embeddedcluster.linearizability..",
     };
 
     /** The interface between the public API and the engines. */
@@ -500,7 +502,7 @@ class ArchitectureTest {
 
     /**
      * {@return all classes, except those that may use the system directly: the live host, child processes, the token endpoint, the stand-alone program, the JUnit extension and
-     * the waits of tests}
+     * the waits and deadlines of tests}
      */
     private static DescribedPredicate<JavaClass> areNotTheWorld() {
         return DescribedPredicate.not(resideInAnyPackage(
@@ -511,7 +513,8 @@ class ArchitectureTest {
                                 "io.embeddedcluster.internal.command",
                                 "io.embeddedcluster.internal.junit..",
                                 "io.embeddedcluster.internal.launcher..")
-                        .or(type(Polling.class)))
+                        .or(type(Polling.class))
+                        .or(name("io.embeddedcluster.linearizability.Deadline")))
                 .as(
                         "are not of the live host, child processes, the token endpoint, the program or the JUnit extension, and do not wait for the test");
     }

@@ -172,6 +172,37 @@ class ScheduleTest {
     }
 
     @Test
+    void aFaultHasTheSameTargetIfOtherFaultsAreLeftOut() {
+        try (Cluster cluster = Cluster.builder().brokers(3).start()) {
+            FaultSchedule schedule = cluster.faults()
+                    .schedule(42)
+                    .with(FaultKind.REFUSE, FaultKind.WRONG_CLOCK, FaultKind.SLOW_DISK)
+                    .every(Duration.ofMillis(5));
+            List<String> all = faultsOf(cluster, schedule);
+            assertThat(all.get(1)).isNotEqualTo(all.get(0));
+
+            assertThat(faultsOf(cluster, schedule.only(4, 2))).containsExactly(all.get(1), all.get(3));
+            assertThat(faultsOf(cluster, schedule.only())).isEmpty();
+            assertThat(schedule.only(4, 2).toString()).contains("SLOW_DISK).only(2, 4).every(");
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> schedule.only(3, 0))
+                    .withMessage("only: 0 (expected: numbers from 1)");
+        }
+    }
+
+    /** {@return the descriptions of the faults that a schedule injects until it has counted six} */
+    private static List<String> faultsOf(Cluster cluster, FaultSchedule schedule) {
+        long from = cluster.journal().last(1).get(0).sequence() + 1;
+        try (Fault running = schedule.start()) {
+            await().until(() -> running.timesFired() >= 6);
+        }
+        return cluster.journal().since(from).stream()
+                .filter(entry -> entry.kind().equals("fault") && !entry.detail().contains("schedule"))
+                .map(JournalEntry::detail)
+                .toList();
+    }
+
+    @Test
     void aScheduleInOrderOfNothingIsOverAtOnce() {
         try (Cluster cluster = Cluster.builder().start()) {
             cluster.faults()

@@ -3,11 +3,16 @@ package io.embeddedcluster.junit5;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import io.embeddedcluster.junit5.internal.chaos.ChaosSchedule;
+import io.embeddedcluster.junit5.internal.chaos.Shrinking;
+import io.embeddedcluster.junit5.internal.chaos.StartedRun;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.Extension;
@@ -19,7 +24,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Runs a {@link ChaosTest} several times, each time with a different schedule of faults. */
+/** Runs a {@link ChaosTest} several times, each time with a different schedule of faults, and then reruns a failed run. */
 final class ChaosRuns implements TestTemplateInvocationContextProvider {
 
     @Override
@@ -38,31 +43,52 @@ final class ChaosRuns implements TestTemplateInvocationContextProvider {
         if (annotation.everyMillis() < 1) {
             throw misuse(context, "everyMillis = " + annotation.everyMillis() + " (expected: at least 1)");
         }
-        if (ClusterDeclaration.find(KafkaSystem.INSTANCE, context).isEmpty()) {
-            throw misuse(context, "there is no cluster (expected: @EmbeddedCluster)");
+        if (annotation.shrinkSeconds() < 0) {
+            throw misuse(context, "shrinkSeconds = " + annotation.shrinkSeconds() + " (expected: not negative)");
         }
-        return annotation.seed() != 0
-                ? Stream.of(new Run(annotation, 1, 1))
-                : IntStream.rangeClosed(1, annotation.runs())
-                        .mapToObj(run -> new Run(annotation, run, annotation.runs()));
+        ClusterDeclaration<?> declaration = ClusterDeclaration.find(KafkaSystem.INSTANCE, context)
+                .orElseThrow(() -> misuse(context, "there is no cluster (expected: @EmbeddedCluster)"));
+        // JUnit executes each run as soon as the stream has it. So the reruns can depend on earlier results.
+        return Stream.of(annotation).mapMulti((test, junit) -> provideRuns(test, declaration, context, junit));
+    }
+
+    private static void provideRuns(
+            ChaosTest annotation,
+            ClusterDeclaration<?> declaration,
+            ExtensionContext context,
+            Consumer<TestTemplateInvocationContext> junit) {
+        boolean isRepetition = annotation.seed() != 0;
+        int runs = isRepetition ? 1 : annotation.runs();
+        Shrinking shrinking =
+                new Shrinking(declaration, context, Duration.ofSeconds(isRepetition ? 0 : annotation.shrinkSeconds()));
+        IntStream.rangeClosed(1, runs)
+                .forEach(number -> junit.accept(new Run(
+                        "run " + number + " of " + runs, cluster -> schedule(annotation, cluster, number), shrinking)));
+        shrinking.shrink(rerun -> junit.accept(new Run(rerun.name(), cluster -> rerun.schedule(), rerun)));
+    }
+
+    private static ChaosSchedule schedule(ChaosTest annotation, Cluster cluster, int runNumber) {
+        // Neighbouring seeds give unrelated schedules.
+        long seed = annotation.seed() != 0 ? annotation.seed() : cluster.seed() + runNumber;
+        return new ChaosSchedule(seed, List.of(annotation.faults()), Optional.empty(), annotation.everyMillis());
     }
 
     private static ExtensionConfigurationException misuse(ExtensionContext context, String problem) {
         return new ExtensionConfigurationException("@ChaosTest on " + context.getRequiredTestMethod() + ": " + problem);
     }
 
-    /** One run of the test. */
-    private record Run(ChaosTest annotation, int number, int of)
+    /** One run of the test. The observer learns whether the run fails. */
+    private record Run(String name, Function<Cluster, ChaosSchedule> schedules, Extension observer)
             implements TestTemplateInvocationContext, InvocationInterceptor {
 
         @Override
         public String getDisplayName(int invocationIndex) {
-            return "run " + number + " of " + of;
+            return name;
         }
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            return List.of(this);
+            return List.of(observer, this);
         }
 
         @Override
@@ -76,20 +102,16 @@ final class ChaosRuns implements TestTemplateInvocationContextProvider {
             if (cluster.supports(EngineCapability.HISTORY)) {
                 cluster.history().start();
             }
-            // Neighbouring seeds give unrelated schedules.
-            long seed = annotation.seed() != 0 ? annotation.seed() : cluster.seed() + number;
-            FaultSchedule schedule = cluster.faults()
-                    .schedule(seed)
-                    .with(annotation.faults())
-                    .every(Duration.ofMillis(annotation.everyMillis()));
+            ChaosSchedule schedule = schedules.apply(cluster);
             try {
-                try (Fault running = schedule.start()) {
+                try (Fault running = schedule.on(cluster).start()) {
+                    new StartedRun(cluster, schedule, running).storeIn(context);
                     test.proceed();
                     context.publishReportEntry("faults", String.valueOf(running.timesFired()));
                 }
                 cluster.check();
             } catch (Throwable failure) {
-                failure.addSuppressed(new ChaosSeed(seed));
+                failure.addSuppressed(new ChaosSeed(schedule.seed()));
                 throw failure;
             }
         }

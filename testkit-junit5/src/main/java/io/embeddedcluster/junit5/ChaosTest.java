@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * removed, and {@link io.embeddedcluster.Cluster#check} compares the cluster with what it has promised to clients.
  *
  * <p>Use it instead of {@code @Test}. The test needs an {@link EmbeddedCluster} with brokers. If a run fails, its exception names the
- * {@link #seed} that repeats its faults.
+ * {@link #seed} that repeats its faults. After the last run, the testkit reruns the first failed run with fewer and shorter faults, and
+ * prints the smallest schedule that still fails. JUnit reports these reruns as aborted.
  *
  * @see io.embeddedcluster.fault.FaultSchedule
  */
@@ -36,4 +37,7 @@ public @interface ChaosTest {
 
     /** {@return the seed of a single run, to repeat its faults; with 0, there are as many runs as {@link #runs} says} */
     long seed() default 0;
+
+    /** {@return how long the reruns of a failed run may take in all, in seconds; with 0, or with a {@link #seed}, there are no reruns} */
+    int shrinkSeconds() default 180;
 }

@@ -281,6 +281,7 @@ class BadInputTest {
                 .containsExactlyInAnyOrder(
                         "runs = 0 (expected: at least 1)",
                         "everyMillis = -1 (expected: at least 1)",
+                        "shrinkSeconds = -1 (expected: not negative)",
                         "there is no cluster (expected: @EmbeddedCluster)");
     }
 
@@ -293,6 +294,10 @@ class BadInputTest {
         @ChaosTest(everyMillis = -1)
         @EmbeddedCluster
         void everyNegative() {}
+
+        @ChaosTest(shrinkSeconds = -1)
+        @EmbeddedCluster
+        void shrinkNegative() {}
 
         @ChaosTest
         void withoutCluster() {}

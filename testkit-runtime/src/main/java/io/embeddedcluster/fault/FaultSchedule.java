@@ -36,6 +36,16 @@ public interface FaultSchedule {
     FaultSchedule inOrder(FaultKind... kinds);
 
     /**
+     * Injects only the faults with these numbers, and leaves out the others. A fault that is left out keeps its time, and counts in {@link
+     * Fault#timesFired}. So the remaining faults have the same targets as before, and a test that waits for a number of faults still ends.
+     *
+     * @param numbers the positions of the faults in the schedule, from 1; if there are none, the schedule leaves out all faults
+     */
+    default FaultSchedule only(int... numbers) {
+        throw LaterMethod.missingIn(this, "only");
+    }
+
+    /**
      * Sets how long each fault lasts, and the shortest pause after it; 500 ms by default.
      *
      * @param time more than zero

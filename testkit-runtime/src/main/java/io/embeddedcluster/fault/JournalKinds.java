@@ -22,6 +22,7 @@ final class JournalKinds {
             raft-leader-lost-majority raft-leadership-kept raft-leadership-offered raft-leadership-transfer
             raft-log-tail-cut raft-message-dropped raft-reconfiguration raft-snapshot-installed raft-snapshot-sent
             raft-snapshot-taken replicas-changed request-refused reset response-too-long resume sasl-failed
+            scheduled-fault
             session-disconnect session-expire session-expired session-move shutdown shutdown-interrupted
             shutdown-timed-out start start-failed stopped tls-refused topic-created topic-deleted topic-not-created
             token-not-issued token-refused

@@ -31,6 +31,12 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
     /** Wraps the cluster of another owner, so that JUnit does not close it. */
     private record Given(StoredCluster<?> stored) {}
 
+    /** The key for the fact that a class, and not only its tests, has received the cluster of a declaration. */
+    private record HeldKey(String declaredBy) {}
+
+    /** Says that each further run of a test template gets a new cluster with this seed. */
+    private record NewClusters(long seed) {}
+
     private final ClusterSystem<?, C> system;
     private final ClusterRequest<C> request;
     private final ExtensionContext declaredBy;
@@ -108,6 +114,28 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
         return declaredBy.getTestMethod().isPresent();
     }
 
+    /** {@return whether an object that outlives a test has the cluster, such as a static field or a {@link ClusterOwner}} */
+    public boolean isHeldBeyondTest() {
+        return system.otherOwner(usedBy).isPresent() || store(usedBy).get(heldKey()) != null;
+    }
+
+    private HeldKey heldKey() {
+        return new HeldKey(declaredBy.getUniqueId());
+    }
+
+    /**
+     * Gives each further run of this test template a new cluster, whatever the scope is. Only if not {@link #isHeldBeyondTest}.
+     *
+     * @param seed the seed of these clusters, unless the declaration has one
+     */
+    public void giveEachRunANewCluster(long seed) {
+        store(usedBy).put(NewClusters.class, new NewClusters(seed));
+    }
+
+    private Optional<NewClusters> newClusters() {
+        return Optional.ofNullable(store(usedBy).get(NewClusters.class, NewClusters.class));
+    }
+
     /**
      * Validates the declaration without starting anything.
      *
@@ -131,6 +159,9 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
      * @throws ExtensionConfigurationException if there is no cluster at this place, or if the declaration is wrong
      */
     public C cluster() {
+        if (usedBy.getTestMethod().isEmpty()) {
+            store(usedBy).put(heldKey(), true);
+        }
         return stored().cluster();
     }
 
@@ -152,16 +183,25 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
             recoverAfterClass(stored);
             return stored;
         }
-        Optional<ClusterSpec<C>> shared = request.shared(defaults());
+        Optional<ClusterSpec<C>> shared = shared();
         if (shared.isPresent()) {
             Loan<?> loan = store(outermostClass())
                     .getOrComputeIfAbsent(
                             new LoanKey(shared.get()), key -> sharedClusters().lend(shared.get()), Loan.class);
             return ofSystem(Objects.requireNonNull(loan).stored());
         }
-        StoredCluster<?> own =
-                store(owner()).getOrComputeIfAbsent(ownKey(), key -> request.start(defaults()), StoredCluster.class);
+        StoredCluster<?> own = store(owner()).getOrComputeIfAbsent(ownKey(), key -> start(), StoredCluster.class);
         return ofSystem(Objects.requireNonNull(own));
+    }
+
+    private Optional<ClusterSpec<C>> shared() {
+        return newClusters().isPresent() ? Optional.empty() : request.shared(defaults());
+    }
+
+    private StoredCluster<C> start() {
+        return request.start(newClusters()
+                .map(clusters -> defaults().withSeed(clusters.seed()))
+                .orElseGet(this::defaults));
     }
 
     @SuppressWarnings("unchecked") // as for ofSystem
@@ -201,7 +241,7 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
             return Optional.ofNullable(store(usedBy).get(Given.class, Given.class))
                     .map(Given::stored);
         }
-        Optional<ClusterSpec<C>> shared = request.shared(defaults());
+        Optional<ClusterSpec<C>> shared = shared();
         if (shared.isPresent()) {
             Loan<?> loan = store(outermostClass()).get(new LoanKey(shared.get()), Loan.class);
             return Optional.ofNullable(loan).map(Loan::stored);
@@ -217,7 +257,7 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
     }
 
     private ExtensionContext owner() {
-        if (!isPerMethod()) {
+        if (!isPerMethod() && newClusters().isEmpty()) {
             return declaredBy;
         }
         if (usedBy.getTestMethod().isEmpty()) {

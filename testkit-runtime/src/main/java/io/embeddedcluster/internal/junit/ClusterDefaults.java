@@ -20,6 +20,10 @@ public record ClusterDefaults(
         given = List.copyOf(given);
     }
 
+    ClusterDefaults withSeed(long other) {
+        return new ClusterDefaults(numbers, settings, other, given);
+    }
+
     /** {@return the value of a parameter, or the other value if the parameter was not set} */
     public int number(String name, int otherwise) {
         return numbers.getOrDefault(name, otherwise);

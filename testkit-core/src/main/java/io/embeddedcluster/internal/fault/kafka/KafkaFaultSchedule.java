@@ -12,8 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
  * @param kinds if {@code isInOrder}, the faults to inject one after another; else the kinds from which each fault is selected at random, or
  *     all kinds if the list is empty
  * @param isInOrder whether the schedule follows the order of the list, and ends with it
+ * @param kept the numbers of the faults that are not left out; empty if the schedule leaves out no fault
  */
 record KafkaFaultSchedule(
         Nemesis.Target target,
@@ -29,6 +33,7 @@ record KafkaFaultSchedule(
         long seed,
         List<FaultKind> kinds,
         boolean isInOrder,
+        Optional<List<Integer>> kept,
         Duration every,
         Duration during)
         implements FaultSchedule {
@@ -42,31 +47,40 @@ record KafkaFaultSchedule(
     }
 
     static KafkaFaultSchedule of(Nemesis.Target target, ActiveFaults active, long seed) {
-        return new KafkaFaultSchedule(target, active, seed, List.of(), false, EVERY, DURING);
+        return new KafkaFaultSchedule(target, active, seed, List.of(), false, Optional.empty(), EVERY, DURING);
     }
 
     @Override
     public FaultSchedule with(FaultKind... more) {
         List<FaultKind> all = new ArrayList<>(kinds);
         all.addAll(List.of(more));
-        return new KafkaFaultSchedule(target, active, seed, all, isInOrder, every, during);
+        return new KafkaFaultSchedule(target, active, seed, all, isInOrder, kept, every, during);
     }
 
     @Override
     public FaultSchedule inOrder(FaultKind... those) {
-        return new KafkaFaultSchedule(target, active, seed, List.of(those), true, every, during);
+        return new KafkaFaultSchedule(target, active, seed, List.of(those), true, kept, every, during);
+    }
+
+    @Override
+    public FaultSchedule only(int... numbers) {
+        List<Integer> sorted = IntStream.of(numbers).sorted().distinct().boxed().toList();
+        if (!sorted.isEmpty() && sorted.get(0) < 1) {
+            throw new IllegalArgumentException("only: " + sorted.get(0) + " (expected: numbers from 1)");
+        }
+        return new KafkaFaultSchedule(target, active, seed, kinds, isInOrder, Optional.of(sorted), every, during);
     }
 
     @Override
     public FaultSchedule every(Duration time) {
         Durations.requirePositive("every", time);
-        return new KafkaFaultSchedule(target, active, seed, kinds, isInOrder, time, during);
+        return new KafkaFaultSchedule(target, active, seed, kinds, isInOrder, kept, time, during);
     }
 
     @Override
     public FaultSchedule during(Duration time) {
         Durations.requirePositive("during", time);
-        return new KafkaFaultSchedule(target, active, seed, kinds, isInOrder, every, time);
+        return new KafkaFaultSchedule(target, active, seed, kinds, isInOrder, kept, every, time);
     }
 
     @Override
@@ -80,7 +94,7 @@ record KafkaFaultSchedule(
         kinds.forEach(kind ->
                 Nemesis.needs(kind).forEach(capability -> engine.require(capability, kind + " in " + SCHEDULE)));
         RandomGenerator random = engine.random(seed, "schedule");
-        Nemesis nemesis = new Nemesis(target, random, faults(random));
+        Nemesis nemesis = new Nemesis(target, random, faults(random), kept);
         CompletableFuture<Fault> started = new CompletableFuture<>(); // a round may need the fault before it is added
         Runnable end = engine.repeat("schedule", every, () -> {
             if (!nemesis.turn()) {
@@ -129,6 +143,8 @@ record KafkaFaultSchedule(
                     .append(String.join(", ", kinds.stream().map(Enum::name).toList()))
                     .append(")");
         }
+        kept.ifPresent(numbers ->
+                code.append(numbers.stream().map(String::valueOf).collect(Collectors.joining(", ", ".only(", ")"))));
         return code + ".every(Duration.ofMillis(" + every.toMillis() + ")).during(Duration.ofMillis("
                 + during.toMillis() + "))";
     }

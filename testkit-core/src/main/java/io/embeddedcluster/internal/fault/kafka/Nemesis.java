@@ -40,21 +40,26 @@ final class Nemesis {
     /** The cluster that receives the faults. */
     record Target(KafkaNodes nodes, KafkaEngine engine, Faults faults) {}
 
+    /** What the seed has selected for one fault, whether or not the fault needs a broker and an amount. */
+    private record Choice(FaultKind kind, ClusterNode broker, int amount) {}
+
     private final KafkaNodes nodes;
     private final KafkaEngine engine;
     private final Faults faults;
     private final RandomGenerator random;
     private final Iterator<FaultKind> kinds;
+    private final Optional<List<Integer>> kept;
     private final AtomicLong count = new AtomicLong();
-    private @Nullable FaultKind next;
+    private @Nullable Choice next;
     private @Nullable Runnable undo;
 
-    Nemesis(Target target, RandomGenerator random, Iterator<FaultKind> kinds) {
+    Nemesis(Target target, RandomGenerator random, Iterator<FaultKind> kinds, Optional<List<Integer>> kept) {
         this.nodes = target.nodes();
         this.engine = target.engine();
         this.faults = target.faults();
         this.random = random;
         this.kinds = kinds;
+        this.kept = kept;
     }
 
     /** {@return whether an engine can inject all these kinds of faults, and end them} */
@@ -81,7 +86,7 @@ final class Nemesis {
         };
     }
 
-    /** {@return the number of faults so far} */
+    /** {@return the number of faults so far, including those that were left out} */
     long count() {
         return count.get();
     }
@@ -98,7 +103,9 @@ final class Nemesis {
             if (next == null && !kinds.hasNext()) {
                 return false;
             }
-            next = next == null ? kinds.next() : next;
+            if (next == null) {
+                next = new Choice(kinds.next(), anyOf(nodes.brokers()), random.nextInt(2, MAX_AMOUNT));
+            }
             if (inject(next)) {
                 next = null;
             }
@@ -152,89 +159,118 @@ final class Nemesis {
     }
 
     /** Returns false if no node has the role that this fault needs. It may have one at the next turn. */
-    private boolean inject(FaultKind kind) {
+    private boolean inject(Choice choice) {
         ClusterMetadata metadata = engine.topics().metadata().orElse(ClusterMetadata.EMPTY);
         List<Partition> partitions = metadata.topics().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .toList();
-        ClusterNode broker = nodes.brokers().get(random.nextInt(nodes.brokers().size()));
-        int amount = random.nextInt(2, MAX_AMOUNT);
-        switch (kind) {
-            case KILL_LEADER -> {
-                OptionalInt leader = partitions.isEmpty()
-                        ? OptionalInt.empty()
-                        : partitions.get(random.nextInt(partitions.size())).leader();
-                kill(leader.isPresent() ? node(nodes.brokers(), leader.getAsInt()) : broker);
-            }
-            case KILL_CONTROLLER -> {
-                return killIfPresent(nodes.brokers(), metadata.controller());
-            }
-            case KILL_QUORUM_LEADER -> {
-                return nodes.quorum().size() < MIN_QUORUM_TO_KILL_LEADER
-                        || killIfPresent(nodes.quorum(), engine.ensemble().leader());
+        if (!isPossible(choice.kind(), partitions)) {
+            return true;
+        }
+        Optional<ClusterNode> node = target(choice, metadata, partitions);
+        node.ifPresent(present -> {
+            undo = isKept(choice.kind(), present) ? disturb(choice, present) : leaveOut(choice.kind());
+            count.incrementAndGet();
+        });
+        return node.isPresent();
+    }
+
+    /** {@return whether the cluster has the nodes for a fault, and can survive it} */
+    private boolean isPossible(FaultKind kind, List<Partition> partitions) {
+        return switch (kind) {
+            case KILL_QUORUM_LEADER -> nodes.quorum().size() >= MIN_QUORUM_TO_KILL_LEADER;
+            case POWER_LOSS ->
+                partitions.stream().allMatch(each -> each.replicas().size() > 1);
+            case SLOW_DISK -> !nodes.quorum().isEmpty();
+            default -> true;
+        };
+    }
+
+    private Optional<ClusterNode> target(Choice choice, ClusterMetadata metadata, List<Partition> partitions) {
+        return switch (choice.kind()) {
+            case KILL_LEADER ->
+                node(
+                                nodes.brokers(),
+                                partitions.isEmpty()
+                                        ? OptionalInt.empty()
+                                        : anyOf(partitions).leader())
+                        .or(() -> Optional.of(choice.broker()));
+            case KILL_CONTROLLER -> node(nodes.brokers(), metadata.controller());
+            case KILL_QUORUM_LEADER -> node(nodes.quorum(), engine.ensemble().leader());
+            case SLOW_DISK -> Optional.of(anyOf(nodes.quorum()));
+            default -> Optional.of(choice.broker());
+        };
+    }
+
+    private <T> T anyOf(List<T> list) {
+        return list.get(random.nextInt(list.size()));
+    }
+
+    private static Optional<ClusterNode> node(List<? extends ClusterNode> nodes, OptionalInt id) {
+        return nodes.stream()
+                .filter(node -> id.equals(OptionalInt.of(node.id())))
+                .<ClusterNode>map(node -> node)
+                .findFirst();
+    }
+
+    /** If the schedule names its faults by number, the journal says which fault a number stands for. */
+    private boolean isKept(FaultKind kind, ClusterNode node) {
+        int number = Math.toIntExact(count.get() + 1);
+        if (kept.isPresent() && kept.get().contains(number)) {
+            engine.record("scheduled-fault", number + ": " + kind + " of " + node.name());
+            return true;
+        }
+        return kept.isEmpty();
+    }
+
+    /** {@return a function that only takes the turn in which the fault would end; a reset has no such turn} */
+    private static @Nullable Runnable leaveOut(FaultKind kind) {
+        return kind == FaultKind.RESET ? null : () -> {};
+    }
+
+    /** Injects a fault, and returns the function that ends it; null if the fault is over already. */
+    private @Nullable Runnable disturb(Choice choice, ClusterNode node) {
+        int amount = choice.amount();
+        return switch (choice.kind()) {
+            case KILL_LEADER, KILL_CONTROLLER, KILL_QUORUM_LEADER -> {
+                node.kill();
+                yield () -> start(node);
             }
             case SHUTDOWN -> {
-                broker.shutdown();
-                injected(() -> start(broker));
+                node.shutdown();
+                yield () -> start(node);
             }
             case POWER_LOSS -> {
-                if (partitions.stream().allMatch(each -> each.replicas().size() > 1)) {
-                    broker.powerLoss();
-                    injected(() -> start(broker));
-                }
+                node.powerLoss();
+                yield () -> start(node);
             }
             case PAUSE -> {
-                broker.pause();
-                injected(() -> {
-                    if (broker.isPaused()) {
-                        broker.resume();
-                    }
-                });
+                node.pause();
+                yield () -> resume(node);
             }
-            case SPLIT -> injected(faults.isolate(broker));
-            case LAG -> injected(faults.lag(broker, Duration.ofMillis(amount)));
+            case SPLIT -> faults.isolate(node)::close;
+            case LAG -> faults.lag(node, Duration.ofMillis(amount))::close;
             case RESET -> {
-                int unusedCount = faults.clients().to(broker).reset();
-                count.incrementAndGet();
+                int unusedCount = faults.clients().to(node).reset();
+                yield null;
             }
-            case REFUSE -> injected(faults.clients().refusedBy(broker));
+            case REFUSE -> faults.clients().refusedBy(node)::close;
             case LOSE_ANSWERS ->
-                injected(faults.on(broker)
+                faults.on(node)
                         .request(KafkaRequest.PRODUCE)
                         .withProbability(SHARE_OF_ANSWERS)
-                        .serveAndReset());
+                        .serveAndReset()::close;
             case CRASH_AT_WRITE -> {
-                Fault crash = faults.disk(broker).once().crashAtWrite();
-                injected(() -> {
+                Fault crash = faults.disk(node).once().crashAtWrite();
+                yield () -> {
                     crash.close();
-                    start(broker);
-                });
+                    start(node);
+                };
             }
-            case SLOW_DOWN -> injected(faults.on(broker).slowDown(amount));
-            case SLOW_DISK -> {
-                if (!nodes.quorum().isEmpty()) {
-                    ClusterNode node =
-                            nodes.quorum().get(random.nextInt(nodes.quorum().size()));
-                    injected(faults.disk(node).syncTakes(Duration.ofMillis(amount)));
-                }
-            }
-            case WRONG_CLOCK -> injected(faults.clock(broker).ahead(Duration.ofMinutes(amount)));
-        }
-        return true;
-    }
-
-    private static ClusterNode node(List<? extends ClusterNode> nodes, int id) {
-        return nodes.stream().filter(node -> node.id() == id).findFirst().orElseThrow();
-    }
-
-    private boolean killIfPresent(List<? extends ClusterNode> nodes, OptionalInt id) {
-        id.ifPresent(present -> kill(node(nodes, present)));
-        return id.isPresent();
-    }
-
-    private void kill(ClusterNode node) {
-        node.kill();
-        injected(() -> start(node));
+            case SLOW_DOWN -> faults.on(node).slowDown(amount)::close;
+            case SLOW_DISK -> faults.disk(node).syncTakes(Duration.ofMillis(amount))::close;
+            case WRONG_CLOCK -> faults.clock(node).ahead(Duration.ofMinutes(amount))::close;
+        };
     }
 
     /** Starts a node, unless the test has started it already. */
@@ -244,12 +280,9 @@ final class Nemesis {
         }
     }
 
-    private void injected(Fault fault) {
-        injected(fault::close);
-    }
-
-    private void injected(Runnable undoing) {
-        count.incrementAndGet();
-        undo = undoing;
+    private static void resume(ClusterNode node) {
+        if (node.isPaused()) {
+            node.resume();
+        }
     }
 }
