@@ -162,9 +162,13 @@ final class StartCommand implements Callable<Integer> {
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
             lines.add("broker.tls.ca=" + cluster.trustStore().pemPath());
-            if (cluster.clientProperties().containsKey("ssl.keystore.location")) {
+            if (security.stream().anyMatch(each -> cluster.listener(each).clientProperties().containsKey("ssl.keystore.location"))) {
                 lines.addAll(certificates(cluster));
             }
+        }
+        boolean hasUsers = security.contains(SecurityProtocol.SASL_PLAINTEXT) || security.contains(SecurityProtocol.SASL_SSL);
+        if (hasUsers && cluster.users().hasTokens()) {
+            lines.add("oauth.token.url=" + cluster.users().tokens().url());
         }
         return lines;
     }
@@ -177,10 +181,6 @@ final class StartCommand implements Callable<Integer> {
             String prefix = "user." + user.replaceAll("[=:\\s\\\\]", "_") + ".tls.";
             lines.add(prefix + "certificate=" + certificate.pemPath());
             lines.add(prefix + "key=" + certificate.keyPemPath());
-        }
-        boolean hasUsers = security == SecurityProtocol.SASL_PLAINTEXT || security == SecurityProtocol.SASL_SSL;
-        if (hasUsers && cluster.users().hasTokens()) {
-            lines.add("oauth.token.url=" + cluster.users().tokens().url());
         }
         return lines;
     }
