@@ -119,6 +119,25 @@ class ListenersTest {
     }
 
     @Test
+    void certificatesAndTokensWorkOnExtraListeners() throws Exception {
+        try (Cluster secured = Cluster.builder()
+                .extraListeners(SSL, SASL_PLAINTEXT)
+                .brokerConfig("ssl.client.auth", "required")
+                .brokerConfig("ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/")
+                .brokerConfig("sasl.enabled.mechanisms", "OAUTHBEARER")
+                .user("shop", "secret")
+                .acl("shop", "describe topic orders")
+                .topic("orders", 1)
+                .start()) {
+            for (SecurityProtocol protocol : List.of(PLAINTEXT, SSL, SASL_PLAINTEXT)) {
+                try (Admin admin = Admin.create(secured.listener(protocol).clientProperties())) {
+                    assertThat(admin.listTopics().names().get()).as(protocol.name()).hasSize(protocol == PLAINTEXT ? 0 : 1);
+                }
+            }
+        }
+    }
+
+    @Test
     void eachListenerHasItsOwnPortsAndTheFirstOneIsThatOfTheCluster() {
         assertThat(ALL.stream().flatMap(protocol -> addresses(protocol).stream()))
                 .hasSize(8)
