@@ -22,8 +22,8 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     /** RFC 8446, section 5.1: the type of a handshake record. */
     private static final int HANDSHAKE_RECORD = 22;
 
-    /** RFC 8446, section 6: a fatal alert, unexpected_message. */
-    private static final byte[] ALERT = {21, 3, 3, 0, 2, 2, 10};
+    /** RFC 8446, section 6: a fatal alert. Observed: Kafka 4.4 sends internal_error. */
+    private static final byte[] ALERT = {21, 3, 3, 0, 2, 2, 80};
 
     private final TlsPolicy policy;
     private final ServerCertificate certificate;
