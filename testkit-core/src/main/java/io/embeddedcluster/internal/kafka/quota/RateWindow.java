@@ -49,7 +49,7 @@ final class RateWindow implements Usage {
     /** If the client has begun recently, the missing samples count as empty samples. */
     private double measuredMillis(long nowMillis) {
         long elapsed = nowMillis - samples.getFirst().firstMillis;
-        return Math.max(elapsed, window.completeMillis() + elapsed % window.sampleMillis());
+        return Math.max((double) elapsed, window.completeMillis() + elapsed % window.sampleMillis());
     }
 
     private static final class Sample {
