@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Session;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -285,6 +287,25 @@ class StartTest {
         assertThat(directory.resolve("stderr.txt"))
                 .content()
                 .contains("standard input ended without a command", "--detach-input");
+    }
+
+    @Test
+    void reportHasTheOperationsOfClientsWithHistory() throws Exception {
+        Path page = directory.resolve("run.html");
+        Process process = start("--topic=orders:1:1", "--history");
+        BufferedReader out = process.inputReader();
+        PrintWriter in = new PrintWriter(process.outputWriter(), true);
+        readUntilReady(out);
+
+        assertThat(ask(in, out, "produce orders a coat")).isEqualTo("ok orders-0@0");
+        assertThat(ask(in, out, "report " + page)).isEqualTo("ok " + page);
+
+        String html = Files.readString(page);
+        int end = html.lastIndexOf("</script>");
+        byte[] packed = Base64.getDecoder().decode(html.substring(html.lastIndexOf('>', end) + 1, end));
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(packed)))
+                .asString(StandardCharsets.UTF_8)
+                .contains("records=1 offset=0", "\"label\":\"orders-0\"", "\"label\":\"controller\"");
     }
 
     @Test

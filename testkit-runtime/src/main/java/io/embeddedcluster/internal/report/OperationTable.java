@@ -25,7 +25,11 @@ record OperationTable(List<String> names, List<Long> numbers, List<String> detai
         long previousMicros = 0;
         for (Operation each : operations) {
             for (String name : List.of(
-                    each.client(), each.node(), each.function(), each.subject(), each.outcome().name())) {
+                    each.client(),
+                    each.node(),
+                    each.function(),
+                    each.subject(),
+                    each.outcome().name())) {
                 indexes.putIfAbsent(name, (long) indexes.size());
                 numbers.add(indexes.get(name));
             }

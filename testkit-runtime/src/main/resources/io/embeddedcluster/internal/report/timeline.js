@@ -13,7 +13,8 @@ function buildTimeline() {
   const hasOperations = run.operations.length > 0;
   addLanes('pinned-lanes', [axisLane(), ...(run.failure || run.findings.length > 0 ? [findingsLane()] : [])]);
   addLanes('lanes', [faults, ...(hasOperations ? [throughputLane(), latencyLane()] : [])]);
-  addSection('Nodes: roles, and the partitions that they lead', nodes);
+  const hasPartitions = run.nodes.some(node => node.spans.some(span => span.kind === 'PARTITION'));
+  addSection(hasPartitions ? 'Nodes: roles, and the partitions that they lead' : 'Nodes', nodes);
   addSection(hasOperations ? 'Groups: the owner of each partition' : 'Groups: members', groups);
   addSection('Clients', clientLanes());
   if (!run.isRecorded) {

@@ -91,7 +91,9 @@ final class Demo {
             progress("3 brokers and 3 quorum nodes started, seed " + cluster.seed());
             try {
                 DemoReport report = underLoad(cluster, threads);
-                writePage(cluster, report.held() ? "" : String.join("\n", report.lines()).strip());
+                writePage(
+                        cluster,
+                        report.held() ? "" : String.join("\n", report.lines()).strip());
                 return report;
             } catch (TestkitException stuck) {
                 writePage(cluster, stuck.toString());
@@ -103,7 +105,8 @@ final class Demo {
     }
 
     private void writePage(Cluster cluster, String failure) {
-        page.ifPresent(file -> progress("picture of the run: " + file.write("Demo", failure, new KafkaHandle(cluster))));
+        page.ifPresent(
+                file -> progress("picture of the run: " + file.write("Demo", failure, new KafkaHandle(cluster))));
     }
 
     private static TopicSpec topic(String name) {

@@ -66,7 +66,8 @@ public final class DemoCommand implements Callable<Integer> {
         }
         Optional<Duration> storm = isChaos ? Optional.of(Duration.ofSeconds(seconds)) : Optional.empty();
         Optional<ReportFile> page = Optional.ofNullable(reportFile).map(file -> new ReportFile("--report", file));
-        DemoReport report = new Demo(kills, storm, seed, page, spec.commandLine().getOut()).run();
+        DemoReport report =
+                new Demo(kills, storm, seed, page, spec.commandLine().getOut()).run();
         report.lines().forEach(spec.commandLine().getOut()::println);
         spec.commandLine().getOut().flush();
         return report.held() ? 0 : 1;
