@@ -30,7 +30,8 @@ public final class Users {
     }
 
     static IllegalStateException missing() {
-        return new IllegalStateException("the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL, or SSL with ssl.client.auth)");
+        return new IllegalStateException(
+                "the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL, or SSL with ssl.client.auth)");
     }
 
     Map<String, String> clientSettings(String name) {

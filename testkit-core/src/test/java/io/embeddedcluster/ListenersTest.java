@@ -131,7 +131,9 @@ class ListenersTest {
                 .start()) {
             for (SecurityProtocol protocol : List.of(PLAINTEXT, SSL, SASL_PLAINTEXT)) {
                 try (Admin admin = Admin.create(secured.listener(protocol).clientProperties())) {
-                    assertThat(admin.listTopics().names().get()).as(protocol.name()).hasSize(protocol == PLAINTEXT ? 0 : 1);
+                    assertThat(admin.listTopics().names().get())
+                            .as(protocol.name())
+                            .hasSize(protocol == PLAINTEXT ? 0 : 1);
                 }
             }
         }

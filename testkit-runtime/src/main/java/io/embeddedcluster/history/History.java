@@ -17,9 +17,6 @@ public interface History {
     /** {@return whether the nodes record} */
     boolean isRecording();
 
-    /** {@return the present time on the clock of the operations} */
-    long nowMicros();
-
     /** Forgets all operations and effects so far. */
     void clear();
 

@@ -162,11 +162,13 @@ final class StartCommand implements Callable<Integer> {
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
             lines.add("broker.tls.ca=" + cluster.trustStore().pemPath());
-            if (security.stream().anyMatch(each -> cluster.listener(each).clientProperties().containsKey("ssl.keystore.location"))) {
+            if (security.stream()
+                    .anyMatch(each -> cluster.listener(each).clientProperties().containsKey("ssl.keystore.location"))) {
                 lines.addAll(certificates(cluster));
             }
         }
-        boolean hasUsers = security.contains(SecurityProtocol.SASL_PLAINTEXT) || security.contains(SecurityProtocol.SASL_SSL);
+        boolean hasUsers =
+                security.contains(SecurityProtocol.SASL_PLAINTEXT) || security.contains(SecurityProtocol.SASL_SSL);
         if (hasUsers && cluster.users().hasTokens()) {
             lines.add("oauth.token.url=" + cluster.users().tokens().url());
         }

@@ -75,11 +75,6 @@ class StagedCluster implements ClusterHandle, History {
     }
 
     @Override
-    public long nowMicros() {
-        return journal.nowMicros();
-    }
-
-    @Override
     public boolean isRecording() {
         return true;
     }

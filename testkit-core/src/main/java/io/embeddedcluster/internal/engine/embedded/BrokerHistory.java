@@ -59,11 +59,6 @@ final class BrokerHistory implements KafkaHistory {
     }
 
     @Override
-    public long nowMicros() {
-        return recording.tick();
-    }
-
-    @Override
     public void clear() {
         recording.clear();
         effectCounts.clear();
@@ -105,7 +100,8 @@ final class BrokerHistory implements KafkaHistory {
         List<Finding> findings = new ArrayList<>();
         if (!running.brokers().isEmpty()) {
             evidence(topic -> !TopicName.isInternal(topic), gaps)
-                    .ifPresent(evidence -> findings.addAll(DeliveryCheck.of(evidence, running.live().journal().entries())));
+                    .ifPresent(evidence -> findings.addAll(
+                            DeliveryCheck.of(evidence, running.live().journal().entries())));
         }
         gaps.stream().limit(CheckResult.MAX_ANOMALIES).forEach(findings::add);
         return findings;
@@ -117,7 +113,8 @@ final class BrokerHistory implements KafkaHistory {
         List<Finding> gaps = new ArrayList<>();
         List<Finding> findings = evidence(question.topics()::contains, gaps)
                 .filter(evidence -> gaps.isEmpty())
-                .map(evidence -> EffectCheck.of(question, evidence, running.live().journal().entries(), nowMicros()))
+                .map(evidence -> EffectCheck.of(
+                        question, evidence, running.live().journal().entries(), recording.tick()))
                 .orElseGet(() -> List.of(gaps.get(0)));
         latestOfEffects.put(question.list(), findings);
         return findings;
@@ -139,7 +136,7 @@ final class BrokerHistory implements KafkaHistory {
     }
 
     private Finding gap(EngineException reason) {
-        return DeliveryCheck.incomplete(String.valueOf(reason.getMessage()), nowMicros());
+        return DeliveryCheck.incomplete(String.valueOf(reason.getMessage()), recording.tick());
     }
 
     private List<KafkaOperation> operationsOrReason() {

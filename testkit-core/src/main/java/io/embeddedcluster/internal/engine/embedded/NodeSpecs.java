@@ -116,7 +116,8 @@ final class NodeSpecs {
 
     private void requireUseOfPrincipalRules() {
         if (plan.brokerConfig().containsKey(BrokerConfig.PRINCIPAL_RULES)
-                && (!plan.access().hasCertificates() || !plan.access().listeners().contains("SSL"))) {
+                && (!plan.access().hasCertificates()
+                        || !plan.access().listeners().contains("SSL"))) {
             throw new IllegalArgumentException(BrokerConfig.PRINCIPAL_RULES
                     + " is set, but no certificate names a principal (expected: security SSL, and "
                     + BrokerConfig.CLIENT_AUTH + "=required or requested)");

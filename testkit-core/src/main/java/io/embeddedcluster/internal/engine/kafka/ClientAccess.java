@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param hasCertificates whether the brokers ask clients for TLS certificates, so that each user has one
  */
 public record ClientAccess(
-        String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls, boolean hasCertificates) {
+        String protocol,
+        List<String> extraListeners,
+        Map<String, String> users,
+        Map<String, List<String>> acls,
+        boolean hasCertificates) {
 
     private static final String NO_SECURITY = "PLAINTEXT";
     private static final List<String> PROTOCOLS = List.of(NO_SECURITY, "SSL", "SASL_PLAINTEXT", "SASL_SSL");
@@ -39,7 +43,8 @@ public record ClientAccess(
     }
 
     /** Describes brokers that ask for no certificates. */
-    public ClientAccess(String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls) {
+    public ClientAccess(
+            String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls) {
         this(protocol, extraListeners, users, acls, false);
     }
 
@@ -47,7 +52,11 @@ public record ClientAccess(
     ClientAccess with(Map<String, String> brokerConfig) {
         String demand = brokerConfig.get(BrokerConfig.CLIENT_AUTH);
         return new ClientAccess(
-                protocol, extraListeners, users, acls, demand != null && !demand.strip().equals("none"));
+                protocol,
+                extraListeners,
+                users,
+                acls,
+                demand != null && !demand.strip().equals("none"));
     }
 
     private static boolean needsLogin(String protocol) {

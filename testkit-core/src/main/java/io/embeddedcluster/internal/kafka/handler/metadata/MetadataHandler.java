@@ -71,8 +71,7 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         if (request.version() < 12 && namesTopicsById(request.body())) {
             request.respond(refuseAll(request.body(), ErrorCode.INVALID_REQUEST));
         } else {
-            request.respond(
-                    describe(image.get(), request));
+            request.respond(describe(image.get(), request));
         }
     }
 
@@ -98,8 +97,7 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         return response;
     }
 
-    private MetadataResponse describe(
-            MetadataImage image, Request<MetadataRequest, MetadataResponse> asked) {
+    private MetadataResponse describe(MetadataImage image, Request<MetadataRequest, MetadataResponse> asked) {
         MetadataRequest request = asked.body();
         Rights rights = asked.rights();
         MetadataResponse response = new MetadataResponse()
