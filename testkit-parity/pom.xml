@@ -102,6 +102,13 @@
       <version>${kafka.client.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Kafka's own OAuth login handler needs it since kafka-clients 4.1, which does not bring it. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <version>0.9.6</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
