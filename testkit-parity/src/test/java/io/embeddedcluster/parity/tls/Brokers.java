@@ -176,7 +176,7 @@ final class Brokers implements AutoCloseable {
     }
 
     String realAddress(Port port) {
-        return "127.0.0.1:" + realPorts.get(port.ordinal());
+        return "127.0.0.1:" + realPorts.get(List.of(Port.values()).indexOf(port));
     }
 
     private Properties realAdministrator() {
