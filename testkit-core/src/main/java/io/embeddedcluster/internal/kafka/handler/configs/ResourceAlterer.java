@@ -4,7 +4,6 @@ import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER_CONFIGS;
 
 import io.embeddedcluster.internal.config.InvalidConfigException;
 import io.embeddedcluster.internal.kafka.acl.Rights;
-import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.controller.ConfigAlterer;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -26,7 +25,6 @@ record ResourceAlterer(int nodeId, ConfigAlterer alterer) {
         ConfigResource resource = change.resource();
         Optional<ApiError> refusal = change.complaint()
                 .map(complaint -> new ApiError(ErrorCode.INVALID_REQUEST, complaint))
-                .or(() -> refusalBeforeRights(change, rights))
                 .or(() -> lackOfRights(resource, rights))
                 .or(() -> refusal(change));
         if (refusal.isPresent()) {
@@ -39,25 +37,6 @@ record ResourceAlterer(int nodeId, ConfigAlterer alterer) {
             case ResourceType.CLIENT_METRICS ->
                 alterer.alterClientMetrics(resource.name(), change.change(), validateOnly, callback);
             default -> alterer.alterBrokers(resource.name(), change.configs(), change.change(), validateOnly, callback);
-        }
-    }
-
-    /** Observed: broker 4.4 checks a change of broker configs itself, before its controller checks the rights of the client. */
-    private Optional<ApiError> refusalBeforeRights(ResourceChange change, Rights rights) {
-        if (change.resource().type() != ResourceType.BROKER || rights.allowsOnCluster(ALTER_CONFIGS)) {
-            return Optional.empty();
-        }
-        return refusalOfBroker(change.resource().name())
-                .or(() -> refusalOfOperations(change))
-                .or(() -> refusalOfBrokerConfigs(change));
-    }
-
-    private static Optional<ApiError> refusalOfBrokerConfigs(ResourceChange change) {
-        try {
-            BrokerConfig.validateChange(change.change().apply(new TreeMap<>()));
-            return Optional.empty();
-        } catch (InvalidConfigException e) {
-            return invalid(String.valueOf(e.getMessage()));
         }
     }
 

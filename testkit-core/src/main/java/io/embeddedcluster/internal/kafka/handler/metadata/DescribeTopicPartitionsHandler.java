@@ -64,17 +64,17 @@ public final class DescribeTopicPartitionsHandler
             }
             names.removeIf(name -> name.compareTo(cursor.topicName()) < 0);
         }
-        if (cursor == null && names.contains("")) {
-            // Observed: broker 4.4 fails at a topic without a name if there is no cursor.
-            request.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
-            return;
-        }
         int limit = Math.max(1, Math.min(MAX_PARTITIONS, body.responsePartitionLimit()));
         Rights rights = request.rights();
         List<String> hidden = names.stream()
                 .filter(name -> all ? !rights.allows(DESCRIBE, TOPIC, name) : rights.refuses(DESCRIBE, TOPIC, name))
                 .toList();
         names.removeAll(new TreeSet<>(hidden));
+        if (cursor == null && names.contains("")) {
+            // Observed: broker 4.4 fails at a topic without a name if there is no cursor.
+            request.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
+            return;
+        }
         DescribeTopicPartitionsResponse response = page(image.get(), names, cursor, limit, !all);
         response.topics()
                 .forEach(topic -> topic.topicAuthorizedOperations(

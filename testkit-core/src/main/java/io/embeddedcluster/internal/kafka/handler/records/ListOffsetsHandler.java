@@ -56,7 +56,7 @@ public final class ListOffsetsHandler extends RequestHandler<ListOffsetsRequest,
 
     @Override
     public void handle(Request<ListOffsetsRequest, ListOffsetsResponse> request) {
-        if (!IsolationLevel.isKnown(request.body().isolationLevel())) {
+        if (!IsolationLevel.isKnown(request.body().isolationLevel()) && namesAllowedTopic(request)) {
             request.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
             return;
         }
@@ -94,6 +94,11 @@ public final class ListOffsetsHandler extends RequestHandler<ListOffsetsRequest,
             response.topics().add(refuse(topic, error));
         }
         return Optional.of(response);
+    }
+
+    private static boolean namesAllowedTopic(Request<ListOffsetsRequest, ListOffsetsResponse> request) {
+        return request.body().topics().stream()
+                .anyMatch(topic -> request.rights().allows(DESCRIBE, TOPIC, topic.name()));
     }
 
     private static Set<TopicPartition> namedTwice(ListOffsetsRequest request) {

@@ -53,7 +53,7 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
     public void handle(Request<CreateTopicsRequest, CreateTopicsResponse> request) {
         CreateTopicsRequest body = request.body();
         List<NewTopic> allowed = new ArrayList<>();
-        List<NewTopicResult> refused = new ArrayList<>();
+        List<NewTopicResult.Refused> refused = new ArrayList<>();
         for (CreatableTopic topic : body.topics()) {
             if (request.rights().refusesCreation(topic.name()) && isNamedOnce(topic, body)) {
                 refused.add(new NewTopicResult.Refused(
@@ -92,12 +92,22 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
     }
 
     private static CreateTopicsResponse response(
-            List<NewTopicResult> results, List<NewTopicResult> refused, Rights rights) {
+            List<NewTopicResult> results, List<NewTopicResult.Refused> refused, Rights rights) {
         CreateTopicsResponse response = new CreateTopicsResponse();
-        Stream.concat(results.stream(), refused.stream())
+        Stream.concat(results.stream(), refused.stream().map(topic -> withErrorOfRequest(topic, results)))
                 .forEach(result -> response.topics()
                         .add(result.fold(topic -> created(topic, rights), CreateTopicsHandler::refused)));
         return response;
+    }
+
+    /** Observed: if the allowed topics have too many partitions, broker 4.4 returns this error for the other topics too. */
+    private static NewTopicResult withErrorOfRequest(NewTopicResult.Refused topic, List<NewTopicResult> results) {
+        for (NewTopicResult result : results) {
+            if (result instanceof NewTopicResult.Refused other && other.error().error() == ErrorCode.POLICY_VIOLATION) {
+                return new NewTopicResult.Refused(topic.name(), other.error());
+            }
+        }
+        return topic;
     }
 
     private static CreatableTopicResult created(NewTopicResult.Created topic, Rights rights) {
