@@ -35,6 +35,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each request is sent in its lowest and its highest version. With {@code -Dacl.allVersions=true}, it is sent in all versions.
  */
 @Timeout(180)
+@Tag("comparison")
 class MissingRightsParityTest {
 
     private static final Map<ResourceType, String> OPERATIONS = new TreeMap<>(Map.of(

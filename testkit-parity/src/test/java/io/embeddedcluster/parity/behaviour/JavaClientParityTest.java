@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 /** ZooKeeper's own client gets the same results from our ensemble as from three servers of ZooKeeper 3.9.6. */
 @Tag("parity")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("comparison")
 class JavaClientParityTest {
 
     private static final Map<String, String> CONFIG = Map.of(

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A client that accepts a read-only server. Two of three servers stop, and come back. */
 @Tag("parity")
+@Tag("comparison")
 class ReadOnlyClientParityTest {
 
     private static final String READ_ONLY_MODE = "readonlymode.enabled";

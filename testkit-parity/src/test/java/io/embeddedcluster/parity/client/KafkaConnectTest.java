@@ -16,12 +16,14 @@ import java.util.Properties;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Kafka Connect on our brokers: two workers, with connectors that read one file and write another. */
 @Timeout(180)
+@Tag("comparison")
 class KafkaConnectTest {
 
     private static final int HALF = 100;

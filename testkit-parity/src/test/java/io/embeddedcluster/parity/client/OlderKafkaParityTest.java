@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * names. {@code RealKafkaEngineTest} compares the newest release.
  */
 @Timeout(180)
+@Tag("comparison")
 class OlderKafkaParityTest {
 
     /** Each API with its highest version, from the schemas of Kafka 2.8.2 and 3.3.2, for brokers with ZooKeeper. */

@@ -26,10 +26,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test on a Kafka cluster that runs already, and that serves others too. Its clients need TLS and a login. */
+@Tag("comparison")
 class ExistingEngineTest {
 
     private static final String PASSWORD = "secret-of-the-test";

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
         brokers = 3,
         quorum = 3,
         topics = @Topic(name = "orders", partitions = 3, config = "min.insync.replicas=2"))
+@Tag("comparison")
 class StormOnRealKafkaTest {
 
     private static final int SCHEDULES = Integer.getInteger("real.schedules", 2);

@@ -21,11 +21,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Our brokers work with three real ZooKeeper servers as they do with our quorum. */
 @Timeout(300)
+@Tag("comparison")
 class OurBrokersOnRealZooKeeperTest {
 
     private static final int PARTITIONS = 3;

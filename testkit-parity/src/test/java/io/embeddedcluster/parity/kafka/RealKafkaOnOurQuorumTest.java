@@ -14,11 +14,13 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Three brokers of a real Kafka 3.9 in ZooKeeper mode use our quorum as their ensemble, even while it loses its leader. */
 @Timeout(300)
+@Tag("comparison")
 class RealKafkaOnOurQuorumTest {
 
     private static final int PARTITIONS = 3;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the answer to each four-letter word with that of the real server, line by line, after the same calls of the same client. */
 @Tag("parity")
+@Tag("comparison")
 class FourLetterWordsParityTest {
 
     private static final List<ACL> OPEN = Arrays.asList(new ACL(31, new Id("world", "anyone")));

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The last of three servers, after the two others have stopped, compared with the real server byte by byte. */
 @Tag("parity")
+@Tag("comparison")
 class ReadOnlyParityTest {
 
     private static final String READ_ONLY_MODE = "readonlymode.enabled";

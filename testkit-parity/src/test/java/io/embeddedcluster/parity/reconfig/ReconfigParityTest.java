@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Servers join, leave and change their role. Each answer is compared with that of the real ensemble. */
 @Tag("parity")
+@Tag("comparison")
 class ReconfigParityTest {
 
     private static final String SUPER = "DigestAuthenticationProvider.superDigest";

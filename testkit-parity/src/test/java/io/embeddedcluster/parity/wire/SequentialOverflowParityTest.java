@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * snapshot, and our tree with a prepared state.
  */
 @Tag("parity")
+@Tag("comparison")
 class SequentialOverflowParityTest {
 
     private static final List<ZkRequest> REQUESTS = requests();

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Our server answers as ZooKeeper 3.9.6 does if a setting changes the permitted requests. */
 @Tag("parity")
+@Tag("comparison")
 class ZooKeeperSettingsParityTest {
 
     @TestFactory

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Our server answers as ZooKeeper 3.9.6 does, frame by frame. */
 @Tag("parity")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("comparison")
 class ZooKeeperWireParityTest {
 
     private static final int LEAST_EXCHANGES = 300;
