@@ -76,7 +76,7 @@ class ApiKeyTest {
                     .toList();
         }
         assertThat(generated)
-                .hasSize(128)
+                .hasSize(130)
                 .containsExactlyInAnyOrderElementsOf(
                         MessagePair.all().stream().map(MessagePair::toString).toList());
     }
