@@ -26,9 +26,19 @@ final class Listener {
     private static final int PROGRAM_BACKLOG = 128;
 
     private final Channel channel;
+    private boolean isReady;
+    private boolean isReading;
 
+    /**
+     * Netty adds the handler for new connections in a later task of the event loop. A connection that is accepted before this task is
+     * never served and never closed. So the listener accepts none until its own task has run, which comes after Netty's.
+     */
     private Listener(Channel channel) {
         this.channel = channel;
+        channel.eventLoop().execute(() -> {
+            isReady = true;
+            reading(isReading);
+        });
     }
 
     /**
@@ -117,7 +127,8 @@ final class Listener {
     }
 
     void reading(boolean enabled) {
-        channel.config().setAutoRead(enabled);
+        isReading = enabled;
+        channel.config().setAutoRead(enabled && isReady);
     }
 
     void close() {
