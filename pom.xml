@@ -438,7 +438,7 @@
             <jvm>${test.jvm}</jvm>
             <classesDirectory>${published.classes}</classesDirectory>
             <!-- Tests start tasks of CompletableFuture that wait. On two cores, JDK 25 gives all such tasks one thread. -->
-            <argLine>-XX:+UseSerialGC -Xmx2g -Xshare:auto -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.argLine}</argLine>
+            <argLine>-XX:+UseSerialGC -Xmx2g -XX:ReservedCodeCacheSize=256m -Xshare:auto -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.argLine}</argLine>
             <systemPropertyVariables>
               <!-- A buffer that is not released is reported, on the log, with where it was touched; CI looks for it. -->
               <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
