@@ -79,7 +79,7 @@
     <build.failOnWarning>true</build.failOnWarning>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- CI runs the simulations with many seeds too. -->
-    <test.excludedGroups>soak,seeds,redis-server</test.excludedGroups>
+    <test.excludedGroups>soak,seeds,redis-server,browser</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
     <test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
     <!-- So many test classes run at a time. -->
@@ -438,7 +438,7 @@
             <jvm>${test.jvm}</jvm>
             <classesDirectory>${published.classes}</classesDirectory>
             <!-- Tests start tasks of CompletableFuture that wait. On two cores, JDK 25 gives all such tasks one thread. -->
-            <argLine>-XX:+UseSerialGC -Xmx2g -Xshare:auto -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.argLine}</argLine>
+            <argLine>-XX:+UseSerialGC -Xmx2g -XX:ReservedCodeCacheSize=256m -Xshare:auto -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.argLine}</argLine>
             <systemPropertyVariables>
               <!-- A buffer that is not released is reported, on the log, with where it was touched; CI looks for it. -->
               <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>

@@ -102,6 +102,13 @@
       <version>${kafka.client.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Kafka's own OAuth login handler needs it since kafka-clients 4.1, which does not bring it. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <version>0.9.6</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
@@ -193,6 +200,24 @@
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
                   <version>4.3.1</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A release that our brokers can look like, and whose client is older than those that we promise. -->
+            <id>kafka-schemas</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/kafka-schemas</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>3.6.2</version>
                 </artifactItem>
               </artifactItems>
             </configuration>

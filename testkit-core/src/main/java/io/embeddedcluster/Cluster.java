@@ -3,10 +3,9 @@ package io.embeddedcluster;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.history.PushedMetrics;
-import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
@@ -95,7 +94,7 @@ public final class Cluster implements AutoCloseable {
     /**
      * Returns the properties with which any Kafka client finds the brokers and logs in as this user.
      *
-     * @throws IllegalStateException if the cluster has no users
+     * @throws IllegalStateException if the clients of the listener of {@code security} do not log in
      * @throws IllegalArgumentException if there is no such user
      */
     public Properties clientProperties(String user) {
@@ -107,6 +106,16 @@ public final class Cluster implements AutoCloseable {
     /** {@return the users as which clients log in} Throws an {@link IllegalStateException} if this cluster has no users. */
     public Users users() {
         return Users.of(this, engine);
+    }
+
+    /**
+     * Returns the listener of the brokers with this protocol. The other methods of this class are about the listener of {@code security}.
+     *
+     * @throws IllegalArgumentException if the brokers have no such listener
+     */
+    public BrokerListener listener(SecurityProtocol protocol) {
+        requireBrokers();
+        return BrokerListener.of(engine, protocol);
     }
 
     /** {@return whether the quorum nodes accept TLS; if so, there is a {@link #trustStore()}} */
@@ -216,13 +225,7 @@ public final class Cluster implements AutoCloseable {
      * @throws IllegalArgumentException if there is no such topic or partition
      */
     public Broker leaderOf(String topic, int partition) {
-        PartitionView view = topic(topic).partition(partition);
-        if (view.leader().isEmpty()) {
-            throw new TestkitException("partition " + topic + "-" + partition + " has no leader: isr=" + view.isr()
-                    + " elr=" + view.elr() + " lastKnownElr=" + view.lastKnownElr() + " leaderEpoch="
-                    + view.leaderEpoch() + "\n" + describe());
-        }
-        return broker(view.leader().getAsInt());
+        return topics.leaderOf(topic, partition);
     }
 
     /**
@@ -266,11 +269,7 @@ public final class Cluster implements AutoCloseable {
      */
     public Session session(long id) {
         engine.requireOpen(KafkaCapability.SESSIONS, "session 0x" + Long.toHexString(id));
-        return engine.ensemble()
-                .session(id)
-                .map(state -> new Session(this, engine, state))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "session 0x" + Long.toHexString(id) + " is not open (expected: one of " + sessions() + ")"));
+        return Session.withId(this, engine, id);
     }
 
     /**
@@ -454,20 +453,18 @@ public final class Cluster implements AutoCloseable {
      *     quorum node of a cluster without brokers answers
      */
     public CheckResult check() {
-        engine.requireOpen(NodeCapability.CHECK, "a check");
-        CheckResult result = checked();
-        if (!result.isValid()) {
-            throw new CheckFailedError(result, ClusterDescription.story(this, result));
-        }
-        return result;
+        return Checks.ofNodes(this, engine);
     }
 
-    private CheckResult checked() {
-        try {
-            return engine.check();
-        } catch (EngineException e) {
-            throw new TestkitException(e.getMessage() + "\n" + describe(), e);
-        }
+    /** {@return the list of effects with this name, such as {@code shipped}} Starts the {@link #history()}, if it is off. */
+    public <T> Effects<T> effects(String name) {
+        requireBrokers();
+        return new Effects<>(this, engine.history(), name);
+    }
+
+    /** {@return what Kafka clients have asked and were answered} While it is recorded, {@link #check()} also checks the delivery. */
+    public History history() {
+        return engine.history();
     }
 
     /** {@return the state of the cluster in some lines: nodes, roles, leaders, ISR, active faults} */

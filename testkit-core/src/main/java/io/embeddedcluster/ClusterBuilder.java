@@ -24,8 +24,10 @@ public final class ClusterBuilder {
     private String quorumConnectString = "";
     private String kafkaVersion = "";
     private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
+    private final List<String> extraListeners = new ArrayList<>();
     private final Map<String, String> users = new LinkedHashMap<>();
     private final Map<String, List<String>> acls = new LinkedHashMap<>();
+    private boolean hasHistory;
     private long seed;
     private long defaultSeed;
     private int brokerPortBase;
@@ -104,7 +106,7 @@ public final class ClusterBuilder {
      * @param release {@code 2.8}, {@code 3.3}, {@code 3.6}, {@code 3.9}, or {@code 4.0} to {@code 4.4}, which is the default
      */
     public ClusterBuilder kafkaVersion(String release) {
-        kafkaVersion = release;
+        kafkaVersion = String.valueOf(release); // null is refused as any other unknown release
         return this;
     }
 
@@ -116,6 +118,19 @@ public final class ClusterBuilder {
      */
     public ClusterBuilder security(SecurityProtocol protocol) {
         security = protocol;
+        return this;
+    }
+
+    /**
+     * Gives each broker more ports, for clients that connect in another way than {@link #security} says. {@link Cluster#listener} has their
+     * addresses and settings. All listeners have the same users and certificates.
+     *
+     * @param protocols one for each further listener, none by default; {@link #start()} refuses two listeners with the same protocol
+     */
+    public ClusterBuilder extraListeners(SecurityProtocol... protocols) {
+        for (SecurityProtocol protocol : protocols) {
+            extraListeners.add(protocol.name());
+        }
         return this;
     }
 
@@ -141,6 +156,16 @@ public final class ClusterBuilder {
     public ClusterBuilder acl(String user, String acl) {
         acls.computeIfAbsent(user, name -> new ArrayList<>())
                 .add(String.valueOf(acl)); // null is refused as any other wrong text
+        return this;
+    }
+
+    /**
+     * Decides whether the brokers record the {@linkplain Cluster#history() history} of their clients from the start.
+     *
+     * @param isRecorded false by default; then the system property {@code embeddedcluster.history=true} still switches it on
+     */
+    public ClusterBuilder history(boolean isRecorded) {
+        hasHistory = isRecorded;
         return this;
     }
 
@@ -198,7 +223,7 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Gives broker <i>n</i> the port base + n.
+     * Gives broker <i>n</i> the port base + n. Its first extra listener has base + 100 + n, and so on.
      *
      * @param base 0, the default, for random ports; or 1023 to 65,000
      */
@@ -280,12 +305,21 @@ public final class ClusterBuilder {
                 brokerConfig,
                 quorumConfig,
                 kafkaVersion,
-                new ClientAccess(security.name(), users, acls),
+                new ClientAccess(security.name(), extraListeners, users, acls),
                 seed != 0 ? seed : defaultSeed,
                 brokerPortBase,
                 quorumPortBase);
+        boolean isRecorded = Engines.asksForHistory(defaultSettings) || hasHistory;
+        if (isRecorded && !supports(EngineCapability.HISTORY)) {
+            throw new IllegalArgumentException("history: true (expected: false, because only the engine "
+                    + Engines.EMBEDDED + " records a history)");
+        }
         try {
-            return new Cluster(Engines.start(engineName(), plan, defaultSettings));
+            Cluster cluster = new Cluster(Engines.start(engineName(), plan, defaultSettings));
+            if (isRecorded) {
+                cluster.history().start();
+            }
+            return cluster;
         } catch (IllegalStateException e) {
             throw new TestkitException(String.valueOf(e.getMessage()), e);
         }

@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
+import io.embeddedcluster.internal.engine.kafka.UserCertificate;
 import java.util.List;
 import java.util.Map;
 
@@ -25,12 +26,12 @@ public final class Users {
     }
 
     static Users of(Cluster cluster, KafkaEngine engine) {
-        return new Users(
-                cluster,
-                engine.users()
-                        .orElseThrow(() -> new IllegalStateException(
-                                "the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL)")),
-                engine);
+        return new Users(cluster, engine.users().orElseThrow(Users::missing), engine);
+    }
+
+    static IllegalStateException missing() {
+        return new IllegalStateException(
+                "the cluster has no users (expected: security SASL_PLAINTEXT or SASL_SSL, or SSL with ssl.client.auth)");
     }
 
     Map<String, String> clientSettings(String name) {
@@ -67,7 +68,7 @@ public final class Users {
     }
 
     /**
-     * Removes a user. As in Kafka, its ACLs stay.
+     * Removes a user. As in Kafka, its ACLs stay, and its TLS certificate stays valid.
      *
      * @throws IllegalArgumentException if there is no such user
      */
@@ -75,6 +76,47 @@ public final class Users {
         requireKnown(name);
         users.remove(name);
         cluster.record("user-removed", "user=" + name);
+    }
+
+    /** {@return whether a broker offers the mechanism OAUTHBEARER; if so, there are {@link #tokens()}} */
+    public boolean hasTokens() {
+        return users.tokens().isPresent();
+    }
+
+    /**
+     * Returns the OAuth tokens of the users.
+     *
+     * @throws IllegalStateException if no broker offers the mechanism OAUTHBEARER
+     */
+    public Tokens tokens() {
+        return new Tokens(
+                cluster,
+                this,
+                users.tokens()
+                        .orElseThrow(
+                                () -> new IllegalStateException(
+                                        "the brokers take no tokens (expected: OAUTHBEARER in the broker config sasl.enabled.mechanisms)")));
+    }
+
+    /**
+     * Returns the TLS certificate of a user. {@link Cluster#clientProperties(String)} names it already. The certificate of the user {@code
+     * shop} has the name {@code CN=shop}. If the name of a user has an equals sign, it is the whole name of the certificate.
+     *
+     * @throws IllegalArgumentException if there is no such user
+     * @throws IllegalStateException if the broker config {@code ssl.client.auth} is {@code none}, which is the default
+     */
+    public ClientCertificate certificate(String name) {
+        return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.VALID));
+    }
+
+    /** Returns a {@linkplain #certificate certificate} of a user that is no longer valid. */
+    public ClientCertificate expiredCertificate(String name) {
+        return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.EXPIRED));
+    }
+
+    /** Returns a {@linkplain #certificate certificate} of a user from an issuer that the brokers do not trust. */
+    public ClientCertificate certificateOfUnknownIssuer(String name) {
+        return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.OF_UNKNOWN_ISSUER));
     }
 
     /**
@@ -126,7 +168,7 @@ public final class Users {
                                 "the brokers check no rights (expected: a user with ACLs at the start, or the broker config authorizer.class.name)"));
     }
 
-    private void requireKnown(String name) {
+    void requireKnown(String name) {
         if (!names().contains(name)) {
             throw new IllegalArgumentException("there is no user " + name + " (expected: one of " + names() + ")");
         }

@@ -109,7 +109,8 @@ class SecurityTest {
                         .isInstanceOf(SaslAuthenticationException.class)
                         .hasMessage(refusal);
             }
-            awaitInJournal(cluster, refusal);
+            awaitInJournal(cluster, refusal + " (wrong password for user orders)");
+            awaitInJournal(cluster, " no user nobody)");
         }
     }
 
@@ -177,6 +178,7 @@ class SecurityTest {
                     .isInstanceOf(UnsupportedSaslMechanismException.class)
                     .hasMessage("Client SASL mechanism 'PLAIN' not enabled in the server, enabled mechanisms are"
                             + " [SCRAM-SHA-512]");
+            awaitInJournal(cluster, "SASL mechanism PLAIN is not enabled, only [SCRAM-SHA-512]");
         }
     }
 
@@ -198,7 +200,7 @@ class SecurityTest {
             properties.setProperty("bootstrap.servers", cluster.bootstrapServers());
             properties.setProperty("security.protocol", "SSL");
             assertThatThrownBy(() -> askForTopics(properties)).isInstanceOf(SslAuthenticationException.class);
-            awaitInJournal(cluster, "certificate_unknown");
+            awaitInJournal(cluster, "the client does not accept the certificate of the node");
         }
     }
 
@@ -212,7 +214,7 @@ class SecurityTest {
             String complaint = switch (flaw) {
                 case "expired" -> "validity check failed";
                 case "other host" -> "No subject alternative";
-                default -> "signature check failed";
+                default -> "unable to find valid certification path";
             };
             try (Fault wrong = switch (flaw) {
                 case "expired" -> certificate.expired();
@@ -258,7 +260,7 @@ class SecurityTest {
         assertThatThrownBy(() -> Cluster.builder().user("orders", "secret").start())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("users: [orders], but security: PLAINTEXT (expected: SASL_PLAINTEXT or SASL_SSL if there"
-                        + " are users)");
+                        + " are users, or SSL with ssl.client.auth)");
         assertThatThrownBy(() -> Cluster.builder().user("orders", "secret").user("orders", "other"))
                 .hasMessageContaining("named twice");
         assertThatThrownBy(() -> Cluster.builder()
@@ -272,5 +274,9 @@ class SecurityTest {
                         .brokerConfig("connections.max.reauth.ms", "500")
                         .start())
                 .hasMessageContaining("connections.max.reauth.ms");
+        assertThatThrownBy(() -> Cluster.builder()
+                        .brokerConfig("sasl.enabled.mechanisms", "GSSAPI")
+                        .start())
+                .hasMessageContainingAll("sasl.enabled.mechanisms", "GSSAPI", "OAUTHBEARER");
     }
 }

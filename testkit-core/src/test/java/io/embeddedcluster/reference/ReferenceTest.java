@@ -21,6 +21,7 @@ import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.fault.Triggered;
 import io.embeddedcluster.fault.ZooKeeperRequestFaults;
+import io.embeddedcluster.internal.delivery.FindingKind;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.ConfigDocumentation;
 import io.embeddedcluster.internal.kafka.config.ConfigEntry;
@@ -43,6 +44,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -126,7 +128,7 @@ class ReferenceTest {
                 - [Kafka's API](#kafkas-api)
                 - [ZooKeeper's operations](#zookeepers-operations)
                 - [Configs of topics](#configs-of-topics), [of groups](#configs-of-groups), [of brokers](#configs-of-brokers), [of quorum nodes](#configs-of-quorum-nodes)
-                - [Anomalies](#anomalies)
+                - [Anomalies](#anomalies), [findings of a history](#findings-of-a-history)
                 - [Faults](#faults)
                 - [Redis commands](#redis-commands), [configs of Redis servers](#configs-of-redis-servers)
 
@@ -156,6 +158,7 @@ class ReferenceTest {
 
                 Set them with `brokerConfig`.
                 The testkit refuses all other names.
+                Brokers also show the configs of their [listeners](security.md#several-listeners), which a test cannot set.
 
                 %s
                 ## Configs of quorum nodes
@@ -167,6 +170,12 @@ class ReferenceTest {
                 ## Anomalies
 
                 `cluster.check()` finds these errors of a cluster.
+
+                %s
+                ## Findings of a history
+
+                A [history](history.md) shows these findings, the most serious first.
+                A finding that is not allowed fails the check.
 
                 %s
                 ## Faults
@@ -183,6 +192,7 @@ class ReferenceTest {
                         configs(BrokerConfig.DEFAULTS.entries()),
                         quorumConfigs(),
                         anomalyTable(),
+                        findings(),
                         faults());
     }
 
@@ -245,6 +255,14 @@ class ReferenceTest {
         Table table = new Table("Anomaly", "Meaning");
         anomalies()
                 .forEach(anomaly -> table.row(code(anomaly.group(1)), SourceDocumentation.sentence(anomaly.group(2))));
+        return table;
+    }
+
+    private static Table findings() throws IOException {
+        Table table = new Table("Finding", "Meaning");
+        Map<String, String> meanings = SourceDocumentation.of(FindingKind.class).members();
+        Stream.of(FindingKind.values())
+                .forEach(kind -> table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name()))));
         return table;
     }
 

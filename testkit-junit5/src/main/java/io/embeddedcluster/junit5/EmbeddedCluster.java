@@ -106,6 +106,12 @@ public @interface EmbeddedCluster {
     SecurityProtocol security() default SecurityProtocol.PLAINTEXT;
 
     /**
+     * {@return the protocols of further listeners, for clients that connect in another way than {@link #security()} says. {@code
+     * cluster.listener(protocol)} has their addresses and settings. Injected clients do not use them.}
+     */
+    SecurityProtocol[] extraListeners() default {};
+
+    /**
      * {@return the users as which clients can log in. If clients must log in and there are no users, the cluster makes one. Injected clients
      * log in as the first user.}
      */
@@ -113,6 +119,12 @@ public @interface EmbeddedCluster {
 
     /** {@return configs for all {@link #topics()}, each as {@code key=value}; the configs of a topic override them} */
     String[] topicDefaults() default {};
+
+    /**
+     * {@return whether the brokers record what clients ask and are answered. Then {@code cluster.check()} also checks the delivery of records,
+     * and the failure of a test begins with what the history shows. {@code embeddedcluster.history=true} switches this on for all tests.}
+     */
+    boolean history() default false;
 
     /** {@return the seed of all random choices in the cluster; 0 for {@code embeddedcluster.seed}, or else a random seed} */
     long seed() default 0;

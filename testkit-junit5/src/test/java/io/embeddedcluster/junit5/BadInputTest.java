@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.SecurityProtocol;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.management.ManagementFactory;
@@ -76,6 +77,14 @@ class BadInputTest {
         @EmbeddedCluster(brokers = 33)
         void brokersTooMany() {}
 
+        @Refused("kafkaVersion: 5.0 (expected: one of [2.8, 3.3, 3.6, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])")
+        @EmbeddedCluster(kafkaVersion = "5.0")
+        void kafkaVersionUnknown() {}
+
+        @Refused("security: PLAINTEXT, extraListeners: [PLAINTEXT] (expected: each protocol once)")
+        @EmbeddedCluster(extraListeners = SecurityProtocol.PLAINTEXT)
+        void listenerTwice() {}
+
         @Refused("quorum: 0 (expected: 1 to 9)")
         @EmbeddedCluster(quorum = 0)
         void quorumNone() {}
@@ -139,6 +148,10 @@ class BadInputTest {
         @Refused("topic a_b collides with topic a.b (expected: names that differ in more than '.' and '_')")
         @EmbeddedCluster(topics = {@Topic(name = "a.b"), @Topic(name = "a_b")})
         void topicsThatKafkaCannotTellApart() {}
+
+        @Refused("users: a is named twice (expected: each user once)")
+        @EmbeddedCluster(users = {@User(name = "a", password = "b"), @User(name = "a", password = "c")})
+        void userTwice() {}
 
         @Refused("topic a is named twice (expected: each topic once)")
         @EmbeddedCluster(topics = {@Topic(name = "a"), @Topic(name = "a")})
@@ -268,6 +281,7 @@ class BadInputTest {
                 .containsExactlyInAnyOrder(
                         "runs = 0 (expected: at least 1)",
                         "everyMillis = -1 (expected: at least 1)",
+                        "shrinkSeconds = -1 (expected: not negative)",
                         "there is no cluster (expected: @EmbeddedCluster)");
     }
 
@@ -280,6 +294,10 @@ class BadInputTest {
         @ChaosTest(everyMillis = -1)
         @EmbeddedCluster
         void everyNegative() {}
+
+        @ChaosTest(shrinkSeconds = -1)
+        @EmbeddedCluster
+        void shrinkNegative() {}
 
         @ChaosTest
         void withoutCluster() {}

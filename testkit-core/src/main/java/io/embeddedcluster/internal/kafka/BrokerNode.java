@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.kafka.acl.AclStore;
 import io.embeddedcluster.internal.kafka.acl.Authorizer;
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.DynamicBrokerConfig;
 import io.embeddedcluster.internal.kafka.controller.ConfigAlterer;
 import io.embeddedcluster.internal.kafka.controller.Controller;
@@ -28,6 +29,7 @@ import io.embeddedcluster.internal.kafka.handler.partitions.PartitionHandlers;
 import io.embeddedcluster.internal.kafka.handler.records.RecordHandlers;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
+import io.embeddedcluster.internal.kafka.login.PrincipalRules;
 import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
@@ -35,6 +37,8 @@ import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.peer.Peers;
+import io.embeddedcluster.internal.kafka.quota.QuotaAccounts;
+import io.embeddedcluster.internal.kafka.quota.QuotaStore;
 import io.embeddedcluster.internal.kafka.replication.CleanShutdownFile;
 import io.embeddedcluster.internal.kafka.replication.DelayedOperations;
 import io.embeddedcluster.internal.kafka.replication.HostedReplicas;
@@ -56,8 +60,10 @@ import io.embeddedcluster.internal.promise.TopicDeletionAsked;
 import io.embeddedcluster.internal.zookeeper.client.ZkClientSpec;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -100,6 +106,7 @@ public final class BrokerNode {
     private final RequestDispatcher dispatcher;
     private final ScramStore credentials;
     private final @Nullable AclStore acls;
+    private final QuotaStore quotas;
     private final ReceivedMetrics receivedMetrics = new ReceivedMetrics();
     private final RequestMemory requestMemory = new RequestMemory();
     private final IdleConnections idleConnections;
@@ -131,7 +138,8 @@ public final class BrokerNode {
         watcher = new MetadataWatcher(host, tree);
         DynamicBrokerConfig config = new DynamicBrokerConfig(
                 nodeId, spec.config(), () -> watcher.image().configs().brokers());
-        registrar = new BrokerRegistrar(host, tree, watcher, registration(), spec.proposedClusterId());
+        BrokerRegistration registration = registration();
+        registrar = new BrokerRegistrar(host, tree, watcher, registration, spec.proposedClusterId());
         PartitionStateStore states = new PartitionStateStore(tree, watcher::image, config, rules);
         controller = new Controller(host, tree, watcher, registrar, config, rules, nodeId, observer);
         DelayedOperations delayed = new DelayedOperations(host);
@@ -173,6 +181,7 @@ public final class BrokerNode {
         TransactionVerifier verifier = new TransactionVerifier(watcher::image, peers);
         dispatcher = new RequestDispatcher(host, id -> watcher.image().topic(id).map(TopicImage::name));
         dispatcher.imitate(spec.release());
+        dispatcher.serveListeners(registration.ports());
         credentials = new ScramStore(host, tree, spec.login().users());
         if (!spec.login().mechanisms().isEmpty()) {
             credentials.watch(this::securityRead);
@@ -182,6 +191,11 @@ public final class BrokerNode {
         if (acls != null) {
             dispatcher.requireRights(new Authorizer(host, spec.config(), acls::all));
         }
+        quotas = new QuotaStore(host, tree, this::securityRead);
+        dispatcher.throttleClients(new QuotaAccounts(host, spec.config(), quotas));
+        if (spec.config().explicit().containsKey(BrokerConfig.PRINCIPAL_RULES)) {
+            dispatcher.mapCertificates(new PrincipalRules(spec.config()));
+        }
         idleConnections =
                 new IdleConnections(host, Duration.ofMillis(spec.config().longValue("connections.max.idle.ms")));
         Supplier<MetadataImage> image = watcher::image;
@@ -190,7 +204,7 @@ public final class BrokerNode {
                 new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
                 new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
                 new TopicHandlers(controller.topicAdmin(), new TopicAlterer(host, tree, watcher), image),
-                new ClientHandlers(host, spec.config(), image, receivedMetrics, credentials, acls),
+                new ClientHandlers(host, spec.config(), image, receivedMetrics, credentials, quotas, acls),
                 new PartitionHandlers(
                         host,
                         nodeId,
@@ -199,7 +213,7 @@ public final class BrokerNode {
                         controller.elections(),
                         controller.reassignments(),
                         new Peers(host, "broker-" + nodeId + "-forwarding", FORWARDING_TIMEOUT)),
-                new ConfigHandlers(nodeId, config, image, new ConfigAlterer(tree, watcher, config)),
+                new ConfigHandlers(registration, config, image, new ConfigAlterer(tree, watcher, config)),
                 new GroupHandlers(
                         host.clock(),
                         image,
@@ -223,8 +237,11 @@ public final class BrokerNode {
     }
 
     private BrokerRegistration registration() {
-        int port = spec.port() == 0 ? host.network().port() : spec.port();
-        BrokerRegistration registration = BrokerRegistration.of(spec.nodeId(), spec.host(), port, spec.rack());
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        for (int port : host.network().ports()) {
+            ports.put(spec.listeners().get(ports.size()), port);
+        }
+        BrokerRegistration registration = BrokerRegistration.of(spec.nodeId(), spec.host(), ports, spec.rack());
         OptionalLong intactSince = CleanShutdownFile.readAndDelete(host.disk());
         return intactSince.isPresent() ? registration.intactSince(intactSince.getAsLong()) : registration;
     }
@@ -283,6 +300,7 @@ public final class BrokerNode {
         boolean isReady = registrar.isRegistered()
                 && !credentials.isLoading()
                 && (acls == null || acls.isLoaded())
+                && quotas.isLoaded()
                 && image.isAlive(spec.nodeId())
                 && !image.clusterId().isEmpty();
         if (phase == Phase.REGISTERING && isReady) {

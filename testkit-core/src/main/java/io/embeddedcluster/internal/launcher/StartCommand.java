@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.launcher;
 
+import io.embeddedcluster.ClientCertificate;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.EngineCapability;
@@ -13,6 +14,7 @@ import io.embeddedcluster.toxiproxy.InJvmToxiproxy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -98,8 +100,9 @@ final class StartCommand implements Callable<Integer> {
             names = "--security",
             paramLabel = "<protocol>",
             defaultValue = "plaintext",
-            description = "How clients connect to brokers: plaintext, ssl, sasl_plaintext or sasl_ssl.")
-    private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
+            description = "How clients connect to brokers: plaintext, ssl, sasl_plaintext or sasl_ssl;"
+                    + " repeatable, for several listeners.")
+    private List<SecurityProtocol> security = new ArrayList<>();
 
     @Option(
             names = "--user",
@@ -118,7 +121,8 @@ final class StartCommand implements Callable<Integer> {
             names = "--broker-port-base",
             paramLabel = "<port>",
             defaultValue = "0",
-            description = "The broker with the id n listens on port + n. The ports are random by default.")
+            description = "The broker with the id n listens on port + n, and each further listener 100 ports higher."
+                    + " The ports are random by default.")
     private int brokerPortBase;
 
     @Option(
@@ -127,6 +131,9 @@ final class StartCommand implements Callable<Integer> {
             defaultValue = "0",
             description = "The quorum node with the id n listens on port + n. The ports are random by default.")
     private int quorumPortBase;
+
+    @Option(names = "--history", description = "Record what the clients do, for the commands check and report.")
+    private boolean history;
 
     @Mixin
     private ProgramOptions options = new ProgramOptions();
@@ -147,8 +154,35 @@ final class StartCommand implements Callable<Integer> {
 
     private List<String> described(Cluster cluster, String toxiproxyUrl) {
         List<String> lines = addresses(cluster, toxiproxyUrl);
-        if (security == SecurityProtocol.SSL || security == SecurityProtocol.SASL_SSL) {
+        if (security.size() > 1) {
+            for (SecurityProtocol protocol : security) {
+                lines.add("listener." + protocol.name().toLowerCase(Locale.ROOT) + "="
+                        + cluster.listener(protocol).bootstrapServers());
+            }
+        }
+        if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
             lines.add("broker.tls.ca=" + cluster.trustStore().pemPath());
+            if (security.stream()
+                    .anyMatch(each -> cluster.listener(each).clientProperties().containsKey("ssl.keystore.location"))) {
+                lines.addAll(certificates(cluster));
+            }
+        }
+        boolean hasUsers =
+                security.contains(SecurityProtocol.SASL_PLAINTEXT) || security.contains(SecurityProtocol.SASL_SSL);
+        if (hasUsers && cluster.users().hasTokens()) {
+            lines.add("oauth.token.url=" + cluster.users().tokens().url());
+        }
+        return lines;
+    }
+
+    private static List<String> certificates(Cluster cluster) {
+        List<String> lines = new ArrayList<>();
+        for (String user : cluster.users().names()) {
+            ClientCertificate certificate = cluster.users().certificate(user);
+            // A name such as CN=shop,O=Example must not end the key.
+            String prefix = "user." + user.replaceAll("[=:\\s\\\\]", "_") + ".tls.";
+            lines.add(prefix + "certificate=" + certificate.pemPath());
+            lines.add(prefix + "key=" + certificate.keyPemPath());
         }
         return lines;
     }
@@ -180,7 +214,9 @@ final class StartCommand implements Callable<Integer> {
                 .firstBrokerId(firstBrokerId)
                 .observers(observers)
                 .kafkaVersion(kafkaVersion)
-                .security(security)
+                .security(security.get(0))
+                .extraListeners(security.subList(1, security.size()).toArray(new SecurityProtocol[0]))
+                .history(history)
                 .seed(options.seed())
                 .brokerPortBase(brokerPortBase)
                 .quorumPortBase(quorumPortBase);

@@ -77,13 +77,17 @@ class MainTest {
             start --engine limitd                => 1 error engine: limitd (expected: one of [limited,
             start --detach-input=maybe           => 2 Invalid value for option '--detach-input'
             start --security tls                 => 2 Invalid value for option '--security'
+            start --security ssl --security ssl  => 1 error security: SSL, extraListeners: [SSL] (expected: each protocol once)
+            start --kafka-version 3.9.1          => 1 error kafkaVersion: 3.9.1 (expected: one of [2.8, 3.3, 3.6, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])
             start --user orders:secret           => 1 error users: [orders], but security: PLAINTEXT
             start --security sasl_ssl --acl orders => 1 error --acl: orders (expected: user:acl
             start --security sasl_ssl --acl orders:read => 1 error ACLs for orders, but there is no such user
             start --security sasl_ssl --user orders => 1 error --user: orders (expected: name:password)
             start --security sasl_ssl --user orders: => 1 error user orders without a password
+            start --user a:b --user a:c          => 1 error user a is named twice (expected: each user once)
             demo --kills 0                       => 2 --kills: 0 (expected: 1 to 1000)
             demo --kills many                    => 2 Invalid value for option '--kills'
+            demo --report /nowhere/to/be         => 1 error --report: /nowhere/to/be (expected: a file in a writable directory
             demo --seconds 0                     => 2 --seconds: 0 (expected: at least 1)
             demo --seed lucky                    => 2 Invalid value for option '--seed'
             """;

@@ -3,9 +3,11 @@ package io.embeddedcluster.internal.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonParser;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Session;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -16,10 +18,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPInputStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,22 +88,56 @@ class StartTest {
     }
 
     @Test
-    void grantsAndRevokesRights() throws Exception {
+    void givesTokensAndGrantsAndRevokesRights() throws Exception {
         Process process = start(
                 "--topic=orders:1:1",
                 "--security=sasl_plaintext",
+                "--broker-config=sasl.enabled.mechanisms=OAUTHBEARER",
                 "--user=shop:secret",
                 "--acl=shop:read,write topic orders");
         BufferedReader out = process.inputReader();
         PrintWriter in = new PrintWriter(process.outputWriter(), true);
-        readUntilReady(out);
+        assertThat(readUntilReady(out)).anyMatch(line -> line.matches("oauth.token.url=http://127.0.0.1:\\d+/token"));
 
+        assertThat(secondsLeft(ask(in, out, "token shop"))).isBetween(3000L, 3601L);
+        assertThat(secondsLeft(ask(in, out, "token shop 10m"))).isBetween(1L, 601L);
+        assertThat(secondsLeft(ask(in, out, "expired-token shop"))).isNegative();
         assertThat(ask(in, out, "acls shop")).isEqualTo("ok read topic orders; write topic orders");
         assertThat(ask(in, out, "revoke shop write topic orders")).isEqualTo("ok");
         assertThat(ask(in, out, "produce orders a coat")).startsWith("error").contains("AuthorizationException");
         assertThat(ask(in, out, "grant shop write topics")).startsWith("error").contains("(expected: ");
         assertThat(ask(in, out, "grant shop write topic ord*")).isEqualTo("ok");
         assertThat(ask(in, out, "produce orders a coat")).isEqualTo("ok orders-0@0");
+    }
+
+    private static long secondsLeft(String answerWithToken) {
+        String claims =
+                new String(Base64.getUrlDecoder().decode(answerWithToken.split("\\.", -1)[1]), StandardCharsets.UTF_8);
+        return JsonParser.parseString(claims).getAsJsonObject().get("exp").getAsLong()
+                - Instant.now().getEpochSecond();
+    }
+
+    @Test
+    void namesTheAddressesOfEachListener() throws Exception {
+        Properties keys = new Properties();
+        keys.load(new StringReader(String.join(
+                "\n",
+                readUntilReady(start("--security=plaintext", "--security=ssl").inputReader()))));
+
+        assertThat(keys.getProperty("listener.plaintext")).isNotNull().isEqualTo(keys.getProperty("bootstrap.servers"));
+        try (Admin admin = Admin.create(Map.of(
+                "bootstrap.servers",
+                keys.getProperty("listener.ssl"),
+                "security.protocol",
+                "SSL",
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                keys.getProperty("broker.tls.ca")))) {
+            assertThat(admin.describeCluster().nodes().get())
+                    .extracting(node -> node.host() + ":" + node.port())
+                    .containsExactly(keys.getProperty("listener.ssl"));
+        }
     }
 
     @Test
@@ -194,6 +235,28 @@ class StartTest {
     }
 
     @Test
+    void printsTheCertificateAndTheKeyOfEachUser() throws Exception {
+        Process process = start(
+                "--security=ssl",
+                "--broker-config=ssl.client.auth=required",
+                "--user=shop:secret",
+                "--user=CN=billing,O=Example:money");
+        Properties announced = new Properties();
+        announced.load(new StringReader(String.join("\n", readUntilReady(process.inputReader()))));
+
+        for (String user : List.of("shop", "CN_billing,O_Example")) {
+            assertThat(Path.of(announced.getProperty("user." + user + ".tls.certificate")))
+                    .content()
+                    .startsWith("-----BEGIN CERTIFICATE-----");
+            assertThat(Path.of(announced.getProperty("user." + user + ".tls.key")))
+                    .content()
+                    .startsWith("-----BEGIN PRIVATE KEY-----");
+        }
+        process.outputWriter().close();
+        assertEnds(process, 0);
+    }
+
+    @Test
     void readyFileTellsOfNoClusterThatIsGone() throws Exception {
         Path readyFile = directory.resolve("cluster.properties");
         Files.writeString(readyFile, "bootstrap.servers=127.0.0.1:1\n");
@@ -224,6 +287,25 @@ class StartTest {
         assertThat(directory.resolve("stderr.txt"))
                 .content()
                 .contains("standard input ended without a command", "--detach-input");
+    }
+
+    @Test
+    void reportHasTheOperationsOfClientsWithHistory() throws Exception {
+        Path page = directory.resolve("run.html");
+        Process process = start("--topic=orders:1:1", "--history");
+        BufferedReader out = process.inputReader();
+        PrintWriter in = new PrintWriter(process.outputWriter(), true);
+        readUntilReady(out);
+
+        assertThat(ask(in, out, "produce orders a coat")).isEqualTo("ok orders-0@0");
+        assertThat(ask(in, out, "report " + page)).isEqualTo("ok " + page);
+
+        String html = Files.readString(page);
+        int end = html.lastIndexOf("</script>");
+        byte[] packed = Base64.getDecoder().decode(html.substring(html.lastIndexOf('>', end) + 1, end));
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(packed)))
+                .asString(StandardCharsets.UTF_8)
+                .contains("records=1 offset=0", "\"label\":\"orders-0\"", "\"label\":\"controller\"");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
@@ -33,10 +34,12 @@ import org.opentest4j.TestAbortedException;
  *
  * @param plan the nodes, without topics
  * @param topics the topics that a test class finds in the cluster
+ * @param hasHistory whether the brokers record what clients do
  * @param engine the name of the engine
  * @param settings the settings of the engine
  */
-public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String engine, Map<String, String> settings)
+public record KafkaClusterSpec(
+        ClusterPlan plan, List<TopicSpec> topics, boolean hasHistory, String engine, Map<String, String> settings)
         implements ClusterSpec<KafkaHandle> {
 
     private static final String BROKERS = "brokers";
@@ -82,20 +85,25 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
                 KeyValues.parse("brokerConfig", annotation.brokerConfig()),
                 KeyValues.parse("quorumConfig", annotation.quorumConfig()),
                 annotation.kafkaVersion(),
-                new ClientAccess(annotation.security().name(), passwords(annotation.users()), acls(annotation.users())),
+                new ClientAccess(
+                        annotation.security().name(),
+                        names(annotation.extraListeners()),
+                        passwords(annotation.users()),
+                        acls(annotation.users())),
                 annotation.seed() != 0 ? annotation.seed() : unlessSaid.seed(),
                 0,
                 0);
         return new KafkaClusterSpec(
                 plan,
                 topics,
+                annotation.history(),
                 annotation.engine().isEmpty() ? Engines.defaultName(unlessSaid.settings()) : annotation.engine(),
                 unlessSaid.settings());
     }
 
     @Override
     public KafkaClusterSpec withoutContents() {
-        return new KafkaClusterSpec(plan, List.of(), engine, settings);
+        return new KafkaClusterSpec(plan, List.of(), hasHistory, engine, settings);
     }
 
     /** {@return the names of the topics} */
@@ -109,7 +117,7 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
         topics.forEach(cluster.cluster()::createTopic);
     }
 
-    /** Deletes all topics except those of groups and transactions. */
+    /** Deletes all topics except those of groups and transactions, and forgets the history. */
     @Override
     public void empty(KafkaHandle kafka) {
         Cluster cluster = kafka.cluster();
@@ -117,6 +125,15 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
                 .map(TopicView::name)
                 .filter(name -> !name.startsWith("__"))
                 .forEach(cluster::deleteTopic);
+        kafka.history().ifPresent(History::clear);
+    }
+
+    private static List<String> names(SecurityProtocol... protocols) {
+        List<String> names = new ArrayList<>();
+        for (SecurityProtocol protocol : protocols) {
+            names.add(protocol.name());
+        }
+        return names;
     }
 
     private static Map<String, String> passwords(User... users) {
@@ -165,11 +182,15 @@ public record KafkaClusterSpec(ClusterPlan plan, List<TopicSpec> topics, String 
                     .observers(plan.observers())
                     .kafkaVersion(plan.kafkaVersion())
                     .security(SecurityProtocol.valueOf(plan.access().protocol()))
+                    .history(hasHistory)
                     .seed(plan.seed())
                     .engine(engine)
                     .defaultSettings(settings);
             if (plan.isQuorumOutside()) {
                 builder.quorumConnectString(plan.quorumConnectString());
+            }
+            for (String listener : plan.access().extraListeners()) {
+                builder.extraListeners(SecurityProtocol.valueOf(listener));
             }
             topics.forEach(builder::topic);
             plan.access().users().forEach(builder::user);

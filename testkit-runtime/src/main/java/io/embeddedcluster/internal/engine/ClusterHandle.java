@@ -3,8 +3,10 @@ package io.embeddedcluster.internal.engine;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A running cluster of any system, as the JUnit extension and the stand-alone program use it.
@@ -21,6 +23,11 @@ public interface ClusterHandle extends AutoCloseable {
 
     /** {@return what happened inside the cluster} */
     Journal journal();
+
+    /** {@return what the clients did; empty if the nodes do not record it} */
+    default Optional<History> history() {
+        return Optional.empty();
+    }
 
     /** {@return the faults of this cluster} */
     ClusterFaults faults();

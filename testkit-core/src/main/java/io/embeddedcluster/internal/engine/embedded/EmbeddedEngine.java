@@ -7,13 +7,16 @@ import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.kafka.ClientListener;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
+import io.embeddedcluster.internal.engine.kafka.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.Groups;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
@@ -47,6 +50,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     private final BrokerGroups groups;
     private final BrokerTransactions transactions;
     private final QuorumEnsemble ensemble;
+    private final BrokerHistory history;
 
     /** Makes the engine of a running cluster. */
     public EmbeddedEngine(RunningCluster running) {
@@ -62,6 +66,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
         this.groups = new BrokerGroups(running);
         this.transactions = new BrokerTransactions(running);
         this.ensemble = new QuorumEnsemble(running);
+        this.history = new BrokerHistory(running);
     }
 
     @Override
@@ -141,8 +146,18 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public Optional<ClientUsers> users() {
-        BrokerAccess access = running.access();
-        return access.access().needsLogin() ? Optional.of(access) : Optional.empty();
+        return running.access().ifAnyUsers();
+    }
+
+    @Override
+    public List<ClientListener> listeners() {
+        List<ClientListener> listeners = new ArrayList<>();
+        for (String protocol : running.access().access().listeners()) {
+            BrokerAccess access = running.access().over(protocol);
+            listeners.add(new ClientListener(
+                    protocol, running.brokerAddresses(listeners.size()), access.clientSettings(), access.ifAnyUsers()));
+        }
+        return listeners;
     }
 
     @Override
@@ -192,7 +207,13 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public CheckResult check() {
-        return new ClusterCheck(RunningTruth.of(running)).result();
+        CheckResult result = new ClusterCheck(RunningTruth.of(running)).result();
+        return history.isRecording() ? FindingsResult.add(result, history.findingsOfClients()) : result;
+    }
+
+    @Override
+    public KafkaHistory history() {
+        return history;
     }
 
     @Override

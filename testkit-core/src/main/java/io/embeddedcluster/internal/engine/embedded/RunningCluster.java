@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
@@ -16,7 +17,10 @@ import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
+import io.embeddedcluster.internal.oauth.TokenIssuer;
 import io.embeddedcluster.internal.observer.ClusterObserver;
+import io.embeddedcluster.internal.recording.Recording;
+import io.embeddedcluster.internal.recording.WireRecorder;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
 import io.embeddedcluster.internal.zookeeper.ServerMode;
 import io.embeddedcluster.internal.zookeeper.config.QuorumName;
@@ -51,6 +55,7 @@ public final class RunningCluster {
     private final ClusterPlan plan;
     private final NodeSpecs specs;
     private final LiveNodes live;
+    private final Recording recording;
     private final DiskPolicy brokerDisk = new DiskPolicy(shareOfHeap(), true);
     private final AcknowledgementLedger ledger = new AcknowledgementLedger();
     private final ZxidLedger zxids = new ZxidLedger();
@@ -58,12 +63,14 @@ public final class RunningCluster {
     private final SortedMap<Integer, NodeSlot<BrokerProgram>> brokers = new ConcurrentSkipListMap<>();
     private final List<NodeSlot<QuorumProgram>> quorum = new CopyOnWriteArrayList<>();
     private volatile @Nullable TrustStoreFile trustStore;
+    private volatile Optional<TokenIssuer> issuer = Optional.empty();
     private final EnsembleSessions sessions = new EnsembleSessions(quorum);
 
     private RunningCluster(ClusterPlan plan, long seed) {
         this.plan = plan;
         this.specs = new NodeSpecs(plan, seed); // checks all configs before anything starts
         this.live = new LiveNodes(seed);
+        this.recording = new Recording(live.journal()::nowMicros);
     }
 
     private static DiskSpace shareOfHeap() {
@@ -104,9 +111,10 @@ public final class RunningCluster {
 
     private void boot() {
         int firstLeader = specs.firstLeader();
-        if (specs.quorumTakesTls() || plan.access().needsTls()) {
+        if (specs.quorumTakesTls() || plan.access().hasTls()) {
             trustStore = TrustStoreFile.write();
         }
+        issuer = specs.openIssuer(live.journal());
         for (int id = 1; id <= plan.quorumNodes(); id++) {
             quorum.add(quorumSlot(id));
         }
@@ -114,10 +122,10 @@ public final class RunningCluster {
             brokers.put(id, brokerSlot(id));
         }
         if (specs.quorumTakesTls()) {
-            quorum.forEach(node -> node.useTls(TlsPolicy.ACCEPTED));
+            quorum.forEach(node -> node.useTls(0, TlsPolicy.ACCEPTED));
         }
-        if (plan.access().needsTls()) {
-            brokers.values().forEach(node -> node.useTls(TlsPolicy.REQUIRED));
+        for (int id : plan.brokerIds()) {
+            prepareListeners(id);
         }
         // The first leader stands for election as soon as it starts. The other nodes must be there to vote for it, so
         // they start before it.
@@ -157,7 +165,25 @@ public final class RunningCluster {
                 BrokerName.of(id),
                 port(plan.brokerPortBase(), id),
                 brokerDisk,
-                host -> new BrokerProgram(specs.broker(id, quorum.size(), host, observers)));
+                host -> recorded(specs.broker(id, quorum.size(), host, observers), host));
+    }
+
+    private BrokerProgram recorded(BrokerNode broker, Host host) {
+        broker.requests().showTo(new WireRecorder(recording, host.name().value(), broker::image));
+        return new BrokerProgram(broker);
+    }
+
+    /** Gives a broker the ports of the extra listeners, and TLS on each port that needs it. */
+    private void prepareListeners(int id) {
+        List<String> listeners = plan.access().listeners();
+        for (int index = 0; index < listeners.size(); index++) {
+            if (index > 0) {
+                live.addPort(broker(id), port(plan.brokerPortBase(), id + index * ClusterPlan.LISTENER_PORT_DISTANCE));
+            }
+            if (plan.access().over(listeners.get(index)).needsTls()) {
+                broker(id).useTls(index, specs.brokerTls());
+            }
+        }
     }
 
     private NodeSlot<QuorumProgram> quorumSlot(int id) {
@@ -194,7 +220,7 @@ public final class RunningCluster {
         return startAdded(added, () -> quorum.remove(added), () -> {
             sessions.joins(added);
             if (specs.quorumTakesTls()) {
-                added.useTls(TlsPolicy.ACCEPTED);
+                added.useTls(0, TlsPolicy.ACCEPTED);
             }
             added.start();
             live.await(added.name() + " follows the ensemble", () -> serves(added) && isFollower(added.name()));
@@ -211,9 +237,7 @@ public final class RunningCluster {
         NodeSlot<BrokerProgram> added = brokerSlot(id);
         brokers.put(id, added);
         return startAdded(added, () -> brokers.remove(id), () -> {
-            if (plan.access().needsTls()) {
-                added.useTls(TlsPolicy.REQUIRED);
-            }
+            prepareListeners(id);
             added.start();
             live.await(
                     added.name() + " is registered",
@@ -272,6 +296,14 @@ public final class RunningCluster {
 
     private static String address(NodeSlot<?> slot) {
         return slot.address().getHostString() + ":" + slot.address().getPort();
+    }
+
+    /** Returns {@code host:port} of each broker for the listener with this index. A broker that is being added may have no such port yet. */
+    List<String> brokerAddresses(int listenerIndex) {
+        return brokers.values().stream()
+                .flatMap(slot -> slot.addresses().stream().skip(listenerIndex).limit(1))
+                .map(address -> address.getHostString() + ":" + address.getPort())
+                .toList();
     }
 
     /** Compares ports, because brokers of another cluster may be registered in an outside quorum with the same ids. */
@@ -394,6 +426,10 @@ public final class RunningCluster {
         return specs.brokerSessionTimeout();
     }
 
+    Recording recording() {
+        return recording;
+    }
+
     /** {@return the nodes on their machines} */
     LiveNodes live() {
         return live;
@@ -413,9 +449,14 @@ public final class RunningCluster {
         return specs.hasAuthorizer();
     }
 
+    /** {@return the name under which the brokers know a user, without {@code User:}} */
+    String principalName(String user) {
+        return specs.principalName(user);
+    }
+
     /** {@return how clients reach the brokers} */
     BrokerAccess access() {
-        return specs.access(trustStore());
+        return specs.access(trustStore(), issuer);
     }
 
     /** Creates a topic as an administrator does. */
@@ -433,6 +474,12 @@ public final class RunningCluster {
         if (trusted != null) {
             trusted.close();
         }
-        live.close();
+        specs.deleteCertificates();
+        if (issuer.isPresent()) {
+            issuer.get().close();
+        }
+        try (recording) {
+            live.close();
+        }
     }
 }

@@ -1,38 +1,94 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How clients connect to brokers. Brokers always reach one another without TLS and without a login.
  *
  * @param protocol PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, as for Kafka's {@code security.protocol}
- * @param users the passwords of the users; the key is the name. Without one, a protocol with a login has a user of its own
+ * @param extraListeners the protocols of further listeners, each with its own port
+ * @param users the passwords of the users; the key is the name. Without one, a protocol with a login or with
+ *     certificates of clients has a user of its own
  * @param acls the ACLs at the start, as in {@code read topic orders}; the key is the name of a user. If there is one, brokers check rights
+ * @param hasCertificates whether the brokers ask clients for TLS certificates, so that each user has one
  */
-public record ClientAccess(String protocol, Map<String, String> users, Map<String, List<String>> acls) {
+public record ClientAccess(
+        String protocol,
+        List<String> extraListeners,
+        Map<String, String> users,
+        Map<String, List<String>> acls,
+        boolean hasCertificates) {
 
     private static final String NO_SECURITY = "PLAINTEXT";
     private static final List<String> PROTOCOLS = List.of(NO_SECURITY, "SSL", "SASL_PLAINTEXT", "SASL_SSL");
     private static final Map<String, String> ONLY_USER = Map.of("client", "client-secret");
 
     /** Clients connect without TLS, and need no login. */
-    public static final ClientAccess OPEN = new ClientAccess(NO_SECURITY, Map.of(), Map.of());
+    public static final ClientAccess OPEN = new ClientAccess(NO_SECURITY, List.of(), Map.of(), Map.of());
 
     /** Copies the users. {@link Engines#start} checks them. */
     public ClientAccess {
-        users = needsLogin(protocol) && users.isEmpty()
+        extraListeners = List.copyOf(extraListeners);
+        users = (hasLogin(protocol, extraListeners) || hasCertificates) && users.isEmpty()
                 ? ONLY_USER
                 : Collections.unmodifiableMap(new LinkedHashMap<>(users));
         acls = Collections.unmodifiableMap(new LinkedHashMap<>(acls));
     }
 
+    /** Describes brokers that ask for no certificates. */
+    public ClientAccess(
+            String protocol, List<String> extraListeners, Map<String, String> users, Map<String, List<String>> acls) {
+        this(protocol, extraListeners, users, acls, false);
+    }
+
+    /** Returns how clients connect to brokers with these configs. */
+    ClientAccess with(Map<String, String> brokerConfig) {
+        String demand = brokerConfig.get(BrokerConfig.CLIENT_AUTH);
+        return new ClientAccess(
+                protocol,
+                extraListeners,
+                users,
+                acls,
+                demand != null && !demand.strip().equals("none"));
+    }
+
     private static boolean needsLogin(String protocol) {
         return protocol.startsWith("SASL_");
+    }
+
+    private static boolean hasLogin(String protocol, List<String> extraListeners) {
+        return needsLogin(protocol) || extraListeners.contains("SASL_PLAINTEXT") || extraListeners.contains("SASL_SSL");
+    }
+
+    /** {@return whether the clients of any listener must log in} */
+    public boolean hasLogin() {
+        return hasLogin(protocol, extraListeners);
+    }
+
+    /** {@return whether the clients of any listener must use TLS} */
+    public boolean hasTls() {
+        return needsTls() || extraListeners.contains("SSL") || extraListeners.contains("SASL_SSL");
+    }
+
+    /** {@return the protocols of all listeners; {@link #protocol} is the first one} */
+    public List<String> listeners() {
+        List<String> listeners = new ArrayList<>(extraListeners);
+        listeners.add(0, protocol);
+        return listeners;
+    }
+
+    /** Returns how the clients of one of the {@link #listeners} connect. */
+    public ClientAccess over(String listener) {
+        List<String> others = listeners();
+        others.remove(listener);
+        return new ClientAccess(listener, others, users, acls, hasCertificates);
     }
 
     /** {@return whether clients must log in} */
@@ -45,12 +101,22 @@ public record ClientAccess(String protocol, Map<String, String> users, Map<Strin
         return protocol.endsWith("SSL");
     }
 
+    /** {@return whether clients show a certificate; those of another listener may, even if these do not} */
+    public boolean showsCertificates() {
+        return hasCertificates && needsTls();
+    }
+
+    /** {@return whether clients log in or show a certificate} */
+    public boolean identifiesUsers() {
+        return needsLogin() || showsCertificates();
+    }
+
     /** {@return whether clients need neither TLS nor a login} */
     public boolean isOpen() {
         return protocol.equals(NO_SECURITY);
     }
 
-    /** {@return the names of the settings that a client needs in addition to the addresses of the brokers} */
+    /** {@return the names of the settings that a client may need in addition to the addresses of the brokers} */
     public List<String> settingNames() {
         List<String> names = new ArrayList<>();
         if (!isOpen()) {
@@ -59,8 +125,12 @@ public record ClientAccess(String protocol, Map<String, String> users, Map<Strin
         if (needsTls()) {
             names.addAll(List.of("ssl.truststore.location", "ssl.truststore.password", "ssl.truststore.type"));
         }
+        if (showsCertificates()) {
+            names.addAll(UserCertificate.SETTING_NAMES);
+        }
         if (needsLogin()) {
             names.addAll(List.of("sasl.mechanism", "sasl.jaas.config"));
+            names.addAll(List.of("sasl.login.callback.handler.class", "sasl.oauthbearer.token.endpoint.url"));
         }
         return names;
     }
@@ -69,9 +139,17 @@ public record ClientAccess(String protocol, Map<String, String> users, Map<Strin
         if (!PROTOCOLS.contains(protocol)) {
             throw new IllegalArgumentException("security: " + protocol + " (expected: one of " + PROTOCOLS + ")");
         }
-        if (!needsLogin() && !users.isEmpty()) {
+        if (new TreeSet<>(listeners()).size() <= extraListeners.size()) {
+            throw new IllegalArgumentException("security: " + protocol + ", extraListeners: " + extraListeners
+                    + " (expected: each protocol once)");
+        }
+        if (hasCertificates && !hasTls()) {
+            throw new IllegalArgumentException(
+                    BrokerConfig.CLIENT_AUTH + " is set, but security: " + protocol + " (expected: SSL or SASL_SSL)");
+        }
+        if (!hasLogin() && !hasCertificates && !users.isEmpty()) {
             throw new IllegalArgumentException("users: " + users.keySet() + ", but security: " + protocol
-                    + " (expected: SASL_PLAINTEXT or SASL_SSL if there are users)");
+                    + " (expected: SASL_PLAINTEXT or SASL_SSL if there are users, or SSL with ssl.client.auth)");
         }
         users.forEach(ClientAccess::requireUser);
         for (String user : acls.keySet()) {

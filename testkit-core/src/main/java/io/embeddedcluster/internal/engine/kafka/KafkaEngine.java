@@ -4,6 +4,7 @@ import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeControl;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,6 +58,16 @@ public interface KafkaEngine extends Engine {
         return Optional.empty();
     }
 
+    /** {@return the listeners of the brokers; the first one has the addresses of {@link #brokers()}} */
+    default List<ClientListener> listeners() {
+        Map<String, String> settings = clientSettings();
+        return List.of(new ClientListener(
+                settings.getOrDefault("security.protocol", "PLAINTEXT").toUpperCase(Locale.ROOT),
+                brokers().stream().map(NodeControl::address).toList(),
+                settings,
+                users()));
+    }
+
     /** {@return the ACLs of the users; empty if the brokers check no rights} */
     default Optional<UserAcls> acls() {
         return Optional.empty();
@@ -70,6 +81,12 @@ public interface KafkaEngine extends Engine {
 
     /** {@return the metrics that clients pushed to the running brokers, oldest first} */
     List<PushedMetrics> pushedMetrics();
+
+    /** {@return what clients did; needs {@link KafkaCapability#HISTORY}} */
+    default KafkaHistory history() {
+        require(KafkaCapability.HISTORY, "a history");
+        throw new IllegalStateException("engine " + name() + " has the capability HISTORY, but no history");
+    }
 
     /** {@return the transactions} */
     Transactions transactions();

@@ -47,19 +47,26 @@ final class BrokerConfigDefinitions {
         // Kafka accepts one login a second on a connection, and a client logs in again after 85 % of this time.
         all.add("connections.max.reauth.ms", ConfigType.LONG, "0", betweenOr(1200, Integer.MAX_VALUE, 0));
         all.add("controlled.shutdown.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
+        all.add("controller.quota.window.num", ConfigType.INT, "11", atLeast(1));
+        all.add("controller.quota.window.size.seconds", ConfigType.INT, "1", atLeast(1));
         all.add("default.replication.factor", ConfigType.INT, "1", atLeast(1));
         all.add("delete.topic.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("fetch.max.bytes", ConfigType.INT, "57671680", atLeast(1024));
         all.add("leader.imbalance.check.interval.seconds", ConfigType.LONG, "0", atLeast(0));
         all.add("max.incremental.fetch.session.cache.slots", ConfigType.INT, "1000", atLeast(0));
         all.add("num.partitions", ConfigType.INT, "1", atLeast(1));
+        all.add("quota.window.num", ConfigType.INT, "11", atLeast(1));
+        all.add("quota.window.size.seconds", ConfigType.INT, "1", atLeast(1));
         all.add("request.timeout.ms", ConfigType.INT, "30000", ConfigRule.NONE);
         all.add(
                 "sasl.enabled.mechanisms",
                 ConfigType.LIST,
                 "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
-                listOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"));
+                listOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"));
+        all.add("sasl.oauthbearer.clock.skew.seconds", ConfigType.INT, "30", atLeast(0));
         all.add("socket.request.max.bytes", ConfigType.INT, "104857600", atLeast(1));
+        all.add(BrokerConfig.CLIENT_AUTH, ConfigType.STRING, "none", oneOf("required", "requested", "none"));
+        all.add(BrokerConfig.PRINCIPAL_RULES, ConfigType.STRING, "DEFAULT", ConfigRule.NONE);
         all.add(AuthorizerConfig.SUPER_USERS, ConfigType.STRING, null, ConfigRule.NONE);
         all.add("telemetry.max.bytes", ConfigType.INT, "1048576", atLeast(1));
         all.add(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT, ConfigType.INT, "200", atLeast(1));

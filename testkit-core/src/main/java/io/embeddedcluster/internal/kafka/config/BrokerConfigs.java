@@ -40,6 +40,11 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         SortedMap<Integer, Map<String, String>> ofEach = new TreeMap<>();
         ids.forEach(id -> ofEach.put(id, new TreeMap<>(ofAll)));
         config.forEach((key, value) -> {
+            if (key.endsWith(ListenerConfigs.LISTENERS) || key.endsWith(ListenerConfigs.PROTOCOLS)) {
+                throw new IllegalArgumentException(
+                        "brokerConfig: " + key + "=" + value
+                                + " (expected: none, because security and extraListeners decide which listeners the brokers have)");
+            }
             Matcher ofOne = OF_ONE.matcher(key);
             if (ofOne.matches()) {
                 Map<String, String> its = ofEach.get(Integer.valueOf(ofOne.group(1)));
@@ -47,6 +52,10 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
                     throw new IllegalArgumentException("brokerConfig: " + key + "=" + value
                             + " (expected: broker-" + ids.get(0) + " to broker-" + ids.get(ids.size() - 1)
                             + " before a config's name)");
+                }
+                if (ofOne.group(2).startsWith("ssl.")) {
+                    throw new IllegalArgumentException(
+                            "brokerConfig: " + key + "=" + value + " (expected: the same value for all brokers)");
                 }
                 its.put(ofOne.group(2), value);
             }

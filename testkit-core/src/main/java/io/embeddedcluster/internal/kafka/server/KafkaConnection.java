@@ -3,12 +3,16 @@ package io.embeddedcluster.internal.kafka.server;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
+import io.embeddedcluster.internal.kafka.login.LoginRefusedException;
 import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
 import io.embeddedcluster.internal.kafka.wire.WireFormatException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection of a client or of another broker. It splits the received bytes into requests, and serves one request after the other.
@@ -28,16 +32,22 @@ public final class KafkaConnection implements StreamHandler {
     /** Room for one request that is not long, with its length field. */
     static final int MAX_WAITING_BYTES = KafkaFrameDecoder.LONG_FRAME_BYTES + Integer.BYTES;
 
+    /** RFC 8446, section 5.1: the first two bytes of a TLS handshake. A request that begins with them would be longer than 352 MiB. */
+    private static final short TLS_HANDSHAKE = 0x1603;
+
     private final Stream stream;
     private final RequestDispatcher dispatcher;
     private final Host host;
     private final Consumer<KafkaConnection> onEnd;
     private final RequestMemory.Share memory;
     private final KafkaFrameDecoder received;
+    private final String listener;
     private final ClientLogin login;
     private long lastActivityNanos;
     private ClientSoftware software = ClientSoftware.UNKNOWN;
     private ConnectionState state = new ConnectionState.Idle();
+    private Timers.@Nullable Timer unmuting;
+    private boolean isNew = true;
     private boolean reading = true;
     private boolean dispatching;
 
@@ -62,19 +72,37 @@ public final class KafkaConnection implements StreamHandler {
         this.onEnd = onEnd;
         this.memory = memory.share(this::serveNext);
         received = new KafkaFrameDecoder(maxRequestBytes, this.memory::take);
-        login = dispatcher.newLogin(stream.isInternal());
+        listener = dispatcher.listenerOf(stream);
+        login = dispatcher.newLogin(listener, stream.isInternal());
         lastActivityNanos = host.clock().nanos();
     }
 
     @Override
     public void onBytes(ByteBuffer bytes) {
         lastActivityNanos = host.clock().nanos();
+        if (isNew) {
+            isNew = false;
+            onFirstBytes(bytes);
+        }
         if (hasEnded()) {
             return;
         }
         received.add(bytes);
         state.onBytes();
         serveNext();
+    }
+
+    private void onFirstBytes(ByteBuffer bytes) {
+        Optional<String> certificateName = stream.certificateName();
+        if (bytes.remaining() >= Short.BYTES && bytes.getShort(bytes.position()) == TLS_HANDSHAKE) {
+            refuse("the client began a TLS handshake, but this port has no TLS");
+        } else if (certificateName.isPresent()) {
+            try {
+                login.takeCertificate(certificateName.get(), dispatcher.principalRules());
+            } catch (LoginRefusedException e) {
+                refuse(String.valueOf(e.getMessage()));
+            }
+        }
     }
 
     @Override
@@ -120,6 +148,10 @@ public final class KafkaConnection implements StreamHandler {
         return stream.isInternal();
     }
 
+    String listener() {
+        return listener;
+    }
+
     ClientLogin login() {
         return login;
     }
@@ -146,6 +178,27 @@ public final class KafkaConnection implements StreamHandler {
         }
     }
 
+    /** Neither reads nor serves further requests for this time, because the client has exceeded a quota. */
+    void mute(Duration time) {
+        cancelUnmuting();
+        if (!hasEnded()) {
+            unmuting = host.timers().schedule(time, () -> {
+                unmuting = null;
+                serveNext();
+            });
+        }
+    }
+
+    private boolean isMuted() {
+        return unmuting != null;
+    }
+
+    private void cancelUnmuting() {
+        if (unmuting != null) {
+            unmuting.cancel();
+        }
+    }
+
     /** Serves requests until a request waits for its response, or no complete request is left. */
     void serveNext() {
         if (dispatching) {
@@ -167,7 +220,7 @@ public final class KafkaConnection implements StreamHandler {
     }
 
     private Optional<ByteBuffer> nextRequest() {
-        if (!(state instanceof ConnectionState.Idle) || !stream.isWritable()) {
+        if (!(state instanceof ConnectionState.Idle) || isMuted() || !stream.isWritable()) {
             return Optional.empty();
         }
         try {
@@ -179,7 +232,7 @@ public final class KafkaConnection implements StreamHandler {
     }
 
     private void regulateReading() {
-        boolean wanted = received.waitingBytes() < MAX_WAITING_BYTES;
+        boolean wanted = !isMuted() && received.waitingBytes() < MAX_WAITING_BYTES;
         if (!hasEnded() && wanted != reading) {
             reading = wanted;
             stream.reading(wanted);
@@ -234,6 +287,7 @@ public final class KafkaConnection implements StreamHandler {
         }
         ConnectionState before = state;
         state = new ConnectionState.Closed();
+        cancelUnmuting();
         before.onClosed();
         memory.release();
         onEnd.accept(this);

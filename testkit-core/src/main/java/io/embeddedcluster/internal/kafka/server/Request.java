@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
@@ -42,8 +43,10 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private final RequestContext context;
     private final Q body;
     private final PendingResponse pending;
+    private Exchange exchange = Exchange.NONE;
     private @Nullable EdgeRequest atEdge;
     private @Nullable Rights rights;
+    private RequestMeter meter = RequestMeter.NONE;
     private Duration throttle = Duration.ZERO;
     private boolean isEnded;
     private boolean hasFailed;
@@ -65,7 +68,21 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
 
     /** Returns the same request, to be served another time. */
     Request<Q, R> copy() {
-        return new Request<>(dispatcher, handler, frame, context, body, pending);
+        Request<Q, R> copy = new Request<>(dispatcher, handler, frame, context, body, pending);
+        copy.exchange = exchange;
+        return copy;
+    }
+
+    /** Shows this request to an observer, unless another broker has sent it. */
+    void showTo(ExchangeObserver observer) {
+        if (!context.isInternal()) {
+            exchange = observer.begin(context, body);
+        }
+    }
+
+    /** {@return the receiver of facts about this request that its response does not show} */
+    public Exchange exchange() {
+        return exchange;
     }
 
     /** {@return the request as rules of the edge see it} */
@@ -106,6 +123,11 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         return context;
     }
 
+    /** {@return the name of the listener that the request came over; the response names the ports of this listener} */
+    public String listener() {
+        return pending.connection().listener();
+    }
+
     /** {@return the login of the client on this connection} */
     public ClientLogin login() {
         return pending.connection().login();
@@ -119,6 +141,19 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
             rights = known;
         }
         return known;
+    }
+
+    /** {@return the meter of the sender's quotas; a quota that is set while the request waits counts for its response} */
+    public RequestMeter meter() {
+        if (meter == RequestMeter.NONE) {
+            meter = dispatcher.meterOf(this);
+        }
+        return meter;
+    }
+
+    /** {@return the length of the request's header and body} */
+    public int sizeBytes() {
+        return frame.sizeBytes();
     }
 
     /** Remembers the client library that the client has named. The contexts of its next requests contain this library. */
@@ -142,6 +177,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
 
     /** Sends the response. */
     public void respond(R response) {
+        meter().countRequest();
         end(() -> send(response));
     }
 
@@ -162,6 +198,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
      * closes the connection.
      */
     public void refuse(ErrorCode error) {
+        meter().countRequest();
         end(() -> sendRefusal(error));
     }
 
@@ -178,8 +215,19 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private void end(Runnable response) {
         if (!hasFailed) {
             isEnded = true;
+            if (meter.throttleMillis() > 0) {
+                obeyQuota(Duration.ofMillis(meter.throttleMillis()));
+            }
             response.run();
         }
+    }
+
+    /** KIP-219: the response leaves at once. The next request waits, even if the client ignores the throttle time. */
+    private void obeyQuota(Duration time) {
+        if (time.compareTo(throttle) > 0) {
+            throttle = time;
+        }
+        pending.connection().mute(time);
     }
 
     /** Returns a task that runs a later part of the handler. If the part throws, the request fails. */
@@ -312,6 +360,9 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private ByteBuffer[] encode(R response) {
         if (!throttle.isZero() && response instanceof Throttled throttled) {
             throttled.throttleTimeMs((int) Math.min(throttle.toMillis(), Integer.MAX_VALUE));
+        }
+        if (exchange != Exchange.NONE) {
+            pending.onSent(() -> exchange.answered(response)); // a fault may replace this response by a later one
         }
         // KIP-511: an unknown version of ApiVersions is answered as version 0.
         short version = isVersionServed() ? version() : 0;

@@ -3,15 +3,20 @@ package io.embeddedcluster.internal.kafka.server;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.kafka.acl.Authorizer;
 import io.embeddedcluster.internal.kafka.acl.Caller;
 import io.embeddedcluster.internal.kafka.acl.Rights;
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.login.LoginRefusedException;
 import io.embeddedcluster.internal.kafka.login.LoginRules;
+import io.embeddedcluster.internal.kafka.login.PrincipalRules;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
+import io.embeddedcluster.internal.kafka.quota.QuotaAccounts;
+import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
@@ -37,14 +42,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestDispatcher {
 
+    private static final String PLAINTEXT = "PLAINTEXT";
+
     private final Host host;
     private final Function<Uuid, Optional<String>> topicNames;
     private final RefusalJournal refusals;
     private final Map<ApiKey, RequestHandler<?, ?>> handlers = new EnumMap<>(ApiKey.class);
     private final RandomGenerator loginRandom;
     private KafkaRelease release = KafkaRelease.NEWEST;
+    private Map<String, Integer> listeners = Map.of();
     private LoginRules loginRules = LoginRules.NONE;
     private @Nullable Authorizer authorizer;
+    private @Nullable ExchangeObserver observer;
+    private @Nullable QuotaAccounts quotas;
+    private @Nullable PrincipalRules principalRules;
 
     /**
      * Makes a dispatcher without handlers.
@@ -74,7 +85,27 @@ public final class RequestDispatcher {
         release = older;
     }
 
-    /** Demands that the clients of later connections log in. Other brokers need no login. */
+    /**
+     * Names the listeners of the broker. Without this call, each client uses the listener PLAINTEXT.
+     *
+     * @param ports the port of each listener; the key is its security protocol, which is also its name
+     */
+    public void serveListeners(Map<String, Integer> ports) {
+        listeners = ports;
+    }
+
+    /** Returns the name of the listener that has accepted a connection. */
+    String listenerOf(Stream stream) {
+        String address = stream.localAddress();
+        for (Map.Entry<String, Integer> listener : listeners.entrySet()) {
+            if (address.endsWith(":" + listener.getValue())) {
+                return listener.getKey();
+            }
+        }
+        return PLAINTEXT;
+    }
+
+    /** Demands that the clients of listeners with SASL log in on later connections. Other brokers need no login. */
     public void requireLogin(LoginRules rules) {
         loginRules = rules;
     }
@@ -82,6 +113,37 @@ public final class RequestDispatcher {
     /** Checks the rights of clients. Other brokers may do everything. */
     public void requireRights(Authorizer rules) {
         authorizer = rules;
+    }
+
+    /** Shows an observer the later requests of clients. */
+    public void showTo(ExchangeObserver exchanges) {
+        observer = exchanges;
+    }
+
+    /** Throttles clients that exceed a quota. Other brokers, and the requests of a login, are never throttled. */
+    public void throttleClients(QuotaAccounts accounts) {
+        quotas = accounts;
+    }
+
+    RequestMeter meterOf(Request<?, ?> request) {
+        if (quotas == null || quotas.isUnlimited() || request.context().isInternal()) {
+            return RequestMeter.NONE;
+        }
+        boolean isLogin = !request.login().isLoggedIn()
+                || request.api() == ApiKey.SASL_HANDSHAKE
+                || request.api() == ApiKey.SASL_AUTHENTICATE;
+        return isLogin
+                ? RequestMeter.NONE
+                : quotas.meter(request.login().user(), request.context().clientId());
+    }
+
+    /** Uses these rules, and not the default ones, for the names in the certificates of clients. */
+    public void mapCertificates(PrincipalRules rules) {
+        principalRules = rules;
+    }
+
+    PrincipalRules principalRules() {
+        return principalRules != null ? principalRules : new PrincipalRules(BrokerConfig.DEFAULTS);
     }
 
     Rights rightsOf(Request<?, ?> request) {
@@ -96,8 +158,9 @@ public final class RequestDispatcher {
                 request.api().name()));
     }
 
-    ClientLogin newLogin(boolean isInternal) {
-        return new ClientLogin(isInternal ? LoginRules.NONE : loginRules, host.clock(), loginRandom);
+    ClientLogin newLogin(String listener, boolean isInternal) {
+        boolean needsLogin = !isInternal && listener.startsWith("SASL_");
+        return new ClientLogin(needsLogin ? loginRules : LoginRules.NONE, host, loginRandom);
     }
 
     /** {@return the release that clients see} */
@@ -186,7 +249,7 @@ public final class RequestDispatcher {
             byte[] answer = login.take(token).token();
             pending.send(ByteBuffer.allocate(Integer.BYTES).putInt(0, answer.length), ByteBuffer.wrap(answer));
         } catch (LoginRefusedException e) {
-            host.timers().schedule(login.refusalDelay(), () -> pending.close(String.valueOf(e.getMessage())));
+            host.timers().schedule(login.refusalDelay(), () -> pending.close(e.reason()));
         }
     }
 
@@ -210,7 +273,7 @@ public final class RequestDispatcher {
                                 login.refusalDelay(),
                                 () -> request.refuseLast(
                                         ErrorCode.ILLEGAL_SASL_STATE, frame.api() + " in the middle of a login"));
-            case CLOSE -> pending.close(frame.api() + " without a valid login");
+            case CLOSE -> pending.close(login.closeReason(frame.api()));
         }
     }
 
@@ -218,6 +281,9 @@ public final class RequestDispatcher {
         if (release.refuses(request.api()) && !pending.connection().isInternal()) {
             request.refuse(ErrorCode.UNSUPPORTED_VERSION);
             return;
+        }
+        if (observer != null) {
+            request.showTo(observer);
         }
         InstalledRules rules = host.edge().rules();
         if (rules == null) {

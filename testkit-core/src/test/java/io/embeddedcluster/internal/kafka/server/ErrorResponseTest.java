@@ -17,11 +17,13 @@ import io.embeddedcluster.internal.kafka.handler.records.OffsetForLeaderEpochHan
 import io.embeddedcluster.internal.kafka.handler.records.ProduceHandler;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.wire.Content;
 import io.embeddedcluster.internal.kafka.wire.MessagePair;
 import io.embeddedcluster.internal.kafka.wire.RandomContent;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import io.embeddedcluster.internal.kafka.wire.message.AlterClientQuotasRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeConfigsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
@@ -58,8 +60,13 @@ class ErrorResponseTest {
                                 null,
                                 null,
                                 null,
+                                null,
                                 null),
-                        new ConfigHandlers(1, null, null, null),
+                        new ConfigHandlers(
+                                BrokerRegistration.of(1, "127.0.0.1", Map.of("PLAINTEXT", 9092), null),
+                                null,
+                                null,
+                                null),
                         new GroupHandlers(null, null, null, null, null, null, null, null),
                         new TransactionHandlers(null, null, null, null, null, null, null, null, null))
                 .forEach(group -> group.registerOn(others));
@@ -121,6 +128,11 @@ class ErrorResponseTest {
                                 .read(ByteBuffer.wrap(request), version)
                                 .users()
                         == null;
+            case ALTER_CLIENT_QUOTAS ->
+                !AlterClientQuotasRequest.TYPE
+                        .read(ByteBuffer.wrap(request), version)
+                        .entries()
+                        .isEmpty();
             case FIND_COORDINATOR -> version >= 1;
             case DESCRIBE_QUORUM -> version >= 2;
             case DESCRIBE_CONFIGS ->

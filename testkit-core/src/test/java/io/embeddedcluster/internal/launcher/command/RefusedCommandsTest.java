@@ -49,6 +49,9 @@ class RefusedCommandsTest {
             records nothing                     => there is no topic nothing
             journal 10                          => journal 10 (expected: journal)
             check orders                        => check orders (expected: check)
+            report                              => report (expected: report <file>)
+            report .                            => report: . (expected: a file, not a directory)
+            report /nowhere/to/be               => report: /nowhere/to/be (expected: a file in a writable directory)
             await                               => await (expected: await in-sync <topic> | leaders <topic>
             await orders                        => unknown condition: orders (expected: one of in-sync, leaders
             await in-sync                       => in-sync (expected: in-sync <topic>)
@@ -59,6 +62,9 @@ class RefusedCommandsTest {
             acls shop                           => the cluster has no users
             grant shop                          => grant shop (expected: grant <user> <acl>)
             revoke shop read topic orders       => the cluster has no users
+            token shop                          => the cluster has no users
+            token shop 1h 2h                    => token shop 1h 2h (expected: token <user> [<time>])
+            expired-token                       => expired-token (expected: expired-token <user>)
             sessions all                        => sessions all (expected: sessions)
             expire                              => expire (expected: expire <session>)
             expire 17                           => session: 17 (expected: its id, as in 0x1001a2b3c4d0000)

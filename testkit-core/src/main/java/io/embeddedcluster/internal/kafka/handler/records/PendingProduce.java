@@ -83,6 +83,7 @@ final class PendingProduce {
                 .logAppendTimeMs(appended.appended().logAppendTimeMillis())
                 .logStartOffset(appended.logStartOffset());
         parts.add(part);
+        request.exchange().appended(part.topicPartition, appended.appended().baseOffset(), appended.leaderEpoch());
         if (acks != 0) {
             part.isWaiting = true;
             waiting++;
@@ -156,6 +157,7 @@ final class PendingProduce {
         if (timeout != null) {
             timeout.cancel();
         }
+        request.meter().countProduced(request.sizeBytes());
         if (request.body().acks() == 0) {
             respondNothing();
             return;
@@ -225,7 +227,7 @@ final class PendingProduce {
                         .add(new ProduceResponse.NodeEndpoint()
                                 .nodeId(broker.nodeId())
                                 .host(broker.host())
-                                .port(broker.port())
+                                .port(broker.portOf(request.listener()))
                                 .rack(broker.rack())));
     }
 

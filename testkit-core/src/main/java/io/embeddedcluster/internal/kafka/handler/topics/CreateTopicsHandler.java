@@ -31,12 +31,11 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>4: partition count and replication factor can be the broker's defaults
  *   <li>5: the response contains the configs of the new topic
+ *   <li>6: THROTTLING_QUOTA_EXCEEDED
  *   <li>7: the response contains the topic id
  * </ul>
  *
  * <p>Other brokers answer NOT_CONTROLLER, as in ZooKeeper mode and unlike KRaft mode. Clients then look for the controller.
- *
- * <p>Not modelled: quotas on changes of topics.
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-525+-+Return+topic+metadata+and+configs+in+CreateTopics+response
  *     KIP-525
@@ -54,7 +53,7 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
     public void handle(Request<CreateTopicsRequest, CreateTopicsResponse> request) {
         CreateTopicsRequest body = request.body();
         List<NewTopic> allowed = new ArrayList<>();
-        List<NewTopicResult> refused = new ArrayList<>();
+        List<NewTopicResult.Refused> refused = new ArrayList<>();
         for (CreatableTopic topic : body.topics()) {
             if (request.rights().refusesCreation(topic.name()) && isNamedOnce(topic, body)) {
                 refused.add(new NewTopicResult.Refused(
@@ -67,6 +66,7 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
                 allowed,
                 body.validateOnly(),
                 Duration.ofMillis(body.timeoutMs()),
+                partitions -> request.meter().admitsMutation(partitions, request.version() >= 6),
                 request.later(results -> request.respond(response(results, refused, request.rights()))));
     }
 
@@ -92,12 +92,22 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
     }
 
     private static CreateTopicsResponse response(
-            List<NewTopicResult> results, List<NewTopicResult> refused, Rights rights) {
+            List<NewTopicResult> results, List<NewTopicResult.Refused> refused, Rights rights) {
         CreateTopicsResponse response = new CreateTopicsResponse();
-        Stream.concat(results.stream(), refused.stream())
+        Stream.concat(results.stream(), refused.stream().map(topic -> withErrorOfRequest(topic, results)))
                 .forEach(result -> response.topics()
                         .add(result.fold(topic -> created(topic, rights), CreateTopicsHandler::refused)));
         return response;
+    }
+
+    /** Observed: if the allowed topics have too many partitions, broker 4.4 returns this error for the other topics too. */
+    private static NewTopicResult withErrorOfRequest(NewTopicResult.Refused topic, List<NewTopicResult> results) {
+        for (NewTopicResult result : results) {
+            if (result instanceof NewTopicResult.Refused other && other.error().error() == ErrorCode.POLICY_VIOLATION) {
+                return new NewTopicResult.Refused(topic.name(), other.error());
+            }
+        }
+        return topic;
     }
 
     private static CreatableTopicResult created(NewTopicResult.Created topic, Rights rights) {
