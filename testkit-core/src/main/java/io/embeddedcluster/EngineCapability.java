@@ -62,7 +62,9 @@ public enum EngineCapability {
     /** The engine shows the tree of znodes. */
     ZNODES,
     /** The engine records what clients ask and are answered, and checks the effects of applications. */
-    HISTORY;
+    HISTORY,
+    /** The engine makes its brokers break a promise of Kafka on purpose. */
+    PLANTED_BUGS;
 
     boolean isAmong(Collection<Capability> capabilities) {
         return capabilities.stream().anyMatch(capability -> capability.name().equals(name()));

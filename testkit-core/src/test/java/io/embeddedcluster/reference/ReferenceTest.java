@@ -2,8 +2,10 @@ package io.embeddedcluster.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.BrokerBugTest;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.ClockFaults;
 import io.embeddedcluster.fault.ClusterFaults;
@@ -128,7 +130,7 @@ class ReferenceTest {
                 - [Kafka's API](#kafkas-api)
                 - [ZooKeeper's operations](#zookeepers-operations)
                 - [Configs of topics](#configs-of-topics), [of groups](#configs-of-groups), [of brokers](#configs-of-brokers), [of quorum nodes](#configs-of-quorum-nodes)
-                - [Anomalies](#anomalies), [findings of a history](#findings-of-a-history)
+                - [Anomalies](#anomalies), [findings of a history](#findings-of-a-history), [planted bugs](#planted-bugs)
                 - [Faults](#faults)
                 - [Redis commands](#redis-commands), [configs of Redis servers](#configs-of-redis-servers)
 
@@ -178,6 +180,11 @@ class ReferenceTest {
                 A finding that is not allowed fails the check.
 
                 %s
+                ## Planted bugs
+
+                A test can [plant these bugs](history.md#prove-that-your-test-can-fail) in the brokers.
+
+                %s
                 ## Faults
 
                 `cluster.faults()` returns a `Faults`, which also has the methods of `ClusterFaults`.
@@ -193,6 +200,7 @@ class ReferenceTest {
                         quorumConfigs(),
                         anomalyTable(),
                         findings(),
+                        bugs(),
                         faults());
     }
 
@@ -263,6 +271,20 @@ class ReferenceTest {
         Map<String, String> meanings = SourceDocumentation.of(FindingKind.class).members();
         Stream.of(FindingKind.values())
                 .forEach(kind -> table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name()))));
+        return table;
+    }
+
+    private static Table bugs() throws IOException {
+        Table table = new Table(
+                "Bug", "What the brokers do, and when it shows", "`cluster.check()` reports", "Needs a history");
+        Map<String, String> meanings = SourceDocumentation.of(BrokerBug.class).members();
+        for (BrokerBug bug : BrokerBug.values()) {
+            table.row(
+                    code(bug.name()),
+                    Objects.requireNonNull(meanings.get(bug.name())),
+                    code(bug.anomaly()),
+                    BrokerBugTest.needsHistory(bug) ? "yes" : "no");
+        }
         return table;
     }
 

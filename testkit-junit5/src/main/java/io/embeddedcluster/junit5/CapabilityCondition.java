@@ -67,13 +67,7 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
     }
 
     private static Optional<String> reasonToSkip(ExtensionContext context, Predicate<EngineCapability> isSupported) {
-        return reasonToSkip(
-                Stream.iterate(
-                                Optional.of(context),
-                                Optional::isPresent,
-                                place -> place.get().getParent())
-                        .flatMap(place -> place.flatMap(ExtensionContext::getElement).stream()),
-                isSupported);
+        return reasonToSkip(TestAnnotations.placesAround(context), isSupported);
     }
 
     /**

@@ -1,22 +1,33 @@
 package io.embeddedcluster.junit5;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/**
- * Finds the annotations that make a method a test, such as {@code @Test} or {@link ClusterTemplate}. JUnit runs a method once for each of
- * them, but only some of these runs would have the cluster or the faults that the test asks for.
- */
+/** Finds the annotations of a test. */
 final class TestAnnotations {
 
     private TestAnnotations() {}
 
+    /** {@return the test, its class and the enclosing classes, which may all have an annotation for the test} */
+    static Stream<AnnotatedElement> placesAround(ExtensionContext test) {
+        return Stream.iterate(
+                        Optional.of(test),
+                        Optional::isPresent,
+                        place -> place.get().getParent())
+                .flatMap(place -> place.flatMap(ExtensionContext::getElement).stream());
+    }
+
     /**
-     * Checks that a method has one such annotation.
+     * Checks that one annotation makes a method a test, such as {@code @Test} or {@link ClusterTemplate}. JUnit runs a method once for each
+     * such annotation, but only some of these runs would have the cluster or the faults that the test asks for.
      *
      * @throws ExtensionConfigurationException if it has several
      */

@@ -46,4 +46,12 @@ public interface Faults extends ClusterFaults {
     default FaultSchedule schedule(long seed) {
         throw LaterMethod.missingIn(this, "schedule");
     }
+
+    /**
+     * Plants a bug in all brokers, until the test closes the returned fault. The fault fires each time a broker decides otherwise than Kafka.
+     * A test should run as without the bug, so {@link #active} does not list this fault, and {@link #heal} does not close it.
+     */
+    default Fault plant(BrokerBug bug) {
+        throw LaterMethod.missingIn(this, "plant");
+    }
 }

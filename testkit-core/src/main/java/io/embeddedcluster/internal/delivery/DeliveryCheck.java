@@ -29,6 +29,7 @@ public final class DeliveryCheck {
         DeliveryCheck check = new DeliveryCheck(evidence);
         evidence.logs().forEach(check::partition);
         check.offsets();
+        new FencingChecker(evidence, check.findings).check();
         check.owners();
         return check.findings.explainedBy(journal);
     }

@@ -34,6 +34,8 @@ public enum FindingKind {
     LOST_COMMIT,
     /** A coordinator has returned an offset of an aborted transaction, whose output does not exist; allowed after an unclean election. */
     ABORTED_COMMIT,
+    /** A coordinator has accepted a commit from a member that had lost the partition to another member; allowed after an unclean election. */
+    UNFENCED_COMMIT,
     /** Two members of a group have a partition at the same time; allowed in a classic group, whose members choose the assignor. */
     TWO_OWNERS,
     /** A consumer has got records of an aborted or open transaction as valid; allowed with {@code isolation.level=read_uncommitted}. */

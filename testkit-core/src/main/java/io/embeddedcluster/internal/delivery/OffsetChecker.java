@@ -117,7 +117,8 @@ final class OffsetChecker {
     /** As in Kafka, a coordinator that does not know yet that it was replaced still answers from its own state. */
     private void lost(OffsetRead read, Committed latest) {
         boolean mayBeFormer =
-                !read.call().sender().node().equals(latest.call().sender().node());
+                !read.call().sender().node().equals(latest.call().sender().node())
+                        && read.coordinatorEpoch() <= latest.coordinatorEpoch();
         findings.brokenUnless(
                 mayBeFormer || evidence.mayCoordinatorsHaveLost(),
                 FindingKind.LOST_COMMIT,

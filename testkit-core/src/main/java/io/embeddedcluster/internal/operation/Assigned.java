@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.operation;
 
 import io.embeddedcluster.history.Operation;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * A coordinator has told a member all of its partitions.
@@ -30,9 +29,6 @@ public record Assigned(Call call, Member member, int generation, boolean isClass
     @Override
     public Operation view() {
         return call.view(
-                "assign",
-                member.group(),
-                "generation=" + generation + " partitions="
-                        + partitions.stream().map(PartitionId::toString).collect(Collectors.joining(",")));
+                "assign", member.group(), "generation=" + generation + " partitions=" + PartitionId.list(partitions));
     }
 }

@@ -28,6 +28,9 @@ public record Heartbeat(Call call, Member member, boolean namesPartitions, List<
 
     @Override
     public Operation view() {
-        return call.view("heartbeat", member.group(), "member=" + member.id());
+        return call.view(
+                "heartbeat",
+                member.group(),
+                "member=" + member.id() + (namesPartitions ? " partitions=" + PartitionId.list(owned) : ""));
     }
 }

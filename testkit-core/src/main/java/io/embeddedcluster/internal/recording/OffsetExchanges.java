@@ -1,6 +1,11 @@
 package io.embeddedcluster.internal.recording;
 
+import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
+import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.model.TopicName;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.Exchange;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetCommitRequest;
@@ -17,15 +22,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Records the commits of offsets, and what coordinators tell clients about committed offsets. */
 final class OffsetExchanges {
 
     private static final short NO_ERROR = ErrorCode.NONE.code();
+    private static final int NO_EPOCH = -1;
 
     private OffsetExchanges() {}
 
-    static Exchange commit(Arrival arrival, OffsetCommitRequest request) {
+    static Exchange commit(Arrival arrival, OffsetCommitRequest request, Supplier<MetadataImage> newest) {
         List<Committed> commits = new ArrayList<>();
         request.topics()
                 .forEach(topic -> topic.partitions()
@@ -34,7 +41,10 @@ final class OffsetExchanges {
                                 request.groupId(),
                                 arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
                                 each.committedOffset(),
-                                ProducerEpoch.NONE))));
+                                ProducerEpoch.NONE,
+                                request.memberId(),
+                                request.generationIdOrMemberEpoch(),
+                                NO_EPOCH))));
         arrival.begin(commits);
         return response -> {
             Map<PartitionId, Short> errors = new HashMap<>();
@@ -44,11 +54,11 @@ final class OffsetExchanges {
                             .forEach(each -> errors.put(
                                     arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
                                     each.errorCode())));
-            end(arrival, commits, errors);
+            end(arrival, commits, errors, newest.get());
         };
     }
 
-    static Exchange commit(Arrival arrival, TxnOffsetCommitRequest request) {
+    static Exchange commit(Arrival arrival, TxnOffsetCommitRequest request, Supplier<MetadataImage> newest) {
         ProducerEpoch producer = new ProducerEpoch(request.producerId(), request.producerEpoch());
         List<Committed> commits = new ArrayList<>();
         request.topics()
@@ -58,7 +68,10 @@ final class OffsetExchanges {
                                 request.groupId(),
                                 arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
                                 each.committedOffset(),
-                                producer))));
+                                producer,
+                                request.memberId(),
+                                request.generationIdOrMemberEpoch(),
+                                NO_EPOCH))));
         arrival.begin(commits);
         return response -> {
             Map<PartitionId, Short> errors = new HashMap<>();
@@ -68,15 +81,17 @@ final class OffsetExchanges {
                             .forEach(each -> errors.put(
                                     arrival.partition(topic.name(), topic.topicId(), each.partitionIndex()),
                                     each.errorCode())));
-            end(arrival, commits, errors);
+            end(arrival, commits, errors, newest.get());
         };
     }
 
-    private static void end(Arrival arrival, List<Committed> commits, Map<PartitionId, Short> errors) {
+    private static void end(
+            Arrival arrival, List<Committed> commits, Map<PartitionId, Short> errors, MetadataImage image) {
         long micros = arrival.recording().tick();
         arrival.end(commits.stream()
                 .map(commit -> errors.containsKey(commit.partition())
-                        ? commit.answered(micros, errors.get(commit.partition()))
+                        ? commit.answered(
+                                micros, errors.get(commit.partition()), coordinatorEpoch(commit.group(), image))
                         : commit)
                 .toList());
     }
@@ -106,6 +121,20 @@ final class OffsetExchanges {
     }
 
     private static void read(Arrival arrival, String group, PartitionId partition, long offset) {
-        arrival.recording().add(new OffsetRead(arrival.answered(NO_ERROR), group, partition, offset));
+        arrival.recording()
+                .add(new OffsetRead(
+                        arrival.answered(NO_ERROR),
+                        group,
+                        partition,
+                        offset,
+                        coordinatorEpoch(group, arrival.image())));
+    }
+
+    private static int coordinatorEpoch(String group, MetadataImage image) {
+        int partition = CoordinatorRuntime.partitionOf(group, TopicName.CONSUMER_OFFSETS, image)
+                .orElse(0);
+        return image.partition(new TopicPartition(TopicName.CONSUMER_OFFSETS, partition))
+                .map(PartitionImage::leaderEpoch)
+                .orElse(NO_EPOCH);
     }
 }

@@ -58,9 +58,9 @@ public final class WireRecorder implements ExchangeObserver {
         } else if (request instanceof FetchRequest fetch) {
             return new FetchExchange(arrival, fetch, positions());
         } else if (request instanceof OffsetCommitRequest commit) {
-            return OffsetExchanges.commit(arrival, commit);
+            return OffsetExchanges.commit(arrival, commit, image);
         } else if (request instanceof TxnOffsetCommitRequest commit) {
-            return OffsetExchanges.commit(arrival, commit);
+            return OffsetExchanges.commit(arrival, commit, image);
         } else if (request instanceof OffsetFetchRequest read) {
             return OffsetExchanges.read(arrival, read);
         } else if (request instanceof JoinGroupRequest join) {

@@ -11,7 +11,6 @@ import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.operation.AbortedStart;
 import io.embeddedcluster.internal.operation.Assigned;
-import io.embeddedcluster.internal.operation.Committed;
 import io.embeddedcluster.internal.operation.Fetched;
 import io.embeddedcluster.internal.operation.Heartbeat;
 import io.embeddedcluster.internal.operation.Joined;
@@ -205,25 +204,31 @@ class DeliveryCheckTest {
                 "committed offset 1",
                 "a had committed offset 2");
         shows(
-                past().at("broker-2")
-                        .commit("a", 1)
+                past().commit("a", 1)
+                        .atCoordinator("broker-2", 1)
                         .commit("a", 2)
-                        .at("broker-1")
+                        .atCoordinator("broker-1", 0)
                         .readOffset("b", 1),
                 "ALLOWED lost-commit");
+        shows(
+                past().commit("a", 1)
+                        .commit("a", 2)
+                        .atCoordinator("broker-2", 1)
+                        .readOffset("b", 1),
+                "BROKEN lost-commit");
         shows(
                 past().commit("a", 1).commit("a", 2).electCoordinatorUncleanly().readOffset("b", 1),
                 "ALLOWED lost-commit");
         showsNothing(past().commit("a", 1).commit("a", 2).readOffset("b", 2));
         showsNothing(past().commit("a", 1).commit("a", 2).readOffset("b", OffsetRead.NONE));
         Past late = past();
-        showsNothing(late.add(new Committed(late.unanswered("a"), Past.GROUP, ORDERS, 1, ProducerEpoch.NONE))
+        showsNothing(late.commit(late.unanswered("a"), 1, ProducerEpoch.NONE)
                 .commit("a", 2)
                 .readOffset("b", 1));
     }
 
     private static Past withOffsetInTransaction(Past past) {
-        return past.add(new Committed(past.ok("shop"), Past.GROUP, ORDERS, 5, Past.PRODUCER));
+        return past.commit(past.ok("shop"), 5, Past.PRODUCER);
     }
 
     @Test
@@ -241,6 +246,31 @@ class DeliveryCheckTest {
                 .readOffset("a", 0));
         showsNothing(
                 withOffsetInTransaction(past()).endTransaction(false).readOffset("a", 5)); // from before the history
+    }
+
+    /** Member a has lost the partition to member b. */
+    private static Past rebalanced() {
+        return past().assign("a", 1, ORDERS).assign("b", 2, ORDERS);
+    }
+
+    @Test
+    void unfencedCommit() {
+        Past accepted = rebalanced();
+        shows(
+                accepted.commitIn(1, accepted.ok("a")),
+                "BROKEN unfenced-commit",
+                "from a",
+                "generation 1",
+                "b had got the partition in generation 2");
+        shows(accepted.electCoordinatorUncleanly(), "ALLOWED unfenced-commit");
+        Past refused = rebalanced();
+        showsNothing(refused.commitIn(1, refused.call("a", ErrorCode.ILLEGAL_GENERATION)));
+        Past rejoined = rebalanced();
+        showsNothing(rejoined.commitIn(2, rejoined.ok("a")));
+        Past early = past().assign("a", 1, ORDERS);
+        showsNothing(early.commitIn(1, early.ok("a")).assign("b", 2, ORDERS));
+        Past neverOwner = rebalanced(); // with the consumer protocol, a member's epoch may be behind
+        showsNothing(neverOwner.commitIn(1, neverOwner.ok("c")));
     }
 
     @Test

@@ -47,6 +47,7 @@ final class Past {
     private String node = "broker-1";
     private int connection;
     private int leaderEpoch;
+    private int coordinatorEpoch;
     private long releasedEnd;
     private boolean mayCoordinatorsHaveLost;
 
@@ -86,6 +87,12 @@ final class Past {
     Past at(String broker) {
         node = broker;
         return this;
+    }
+
+    /** Later requests go to a broker that coordinates the group in this leader epoch. */
+    Past atCoordinator(String broker, int epoch) {
+        coordinatorEpoch = epoch;
+        return at(broker);
     }
 
     Past reconnect() {
@@ -167,11 +174,21 @@ final class Past {
     }
 
     Past commit(String client, long offset) {
-        return add(new Committed(ok(client), GROUP, ORDERS, offset, ProducerEpoch.NONE));
+        return commit(ok(client), offset, ProducerEpoch.NONE);
+    }
+
+    Past commit(Call call, long offset, ProducerEpoch producer) {
+        return add(new Committed(call, GROUP, ORDERS, offset, producer, "", -1, coordinatorEpoch));
+    }
+
+    /** A member commits, and names a generation. */
+    Past commitIn(int generation, Call call) {
+        return add(
+                new Committed(call, GROUP, ORDERS, 1, ProducerEpoch.NONE, call.client(), generation, coordinatorEpoch));
     }
 
     Past readOffset(String client, long offset) {
-        return add(new OffsetRead(ok(client), GROUP, ORDERS, offset));
+        return add(new OffsetRead(ok(client), GROUP, ORDERS, offset, coordinatorEpoch));
     }
 
     static Member member(String client) {

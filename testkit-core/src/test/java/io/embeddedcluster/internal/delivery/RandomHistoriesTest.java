@@ -44,7 +44,10 @@ class RandomHistoriesTest {
                             Past.GROUP,
                             Past.ORDERS,
                             random.nextInt(3),
-                            ProducerEpoch.NONE))
+                            ProducerEpoch.NONE,
+                            "",
+                            -1,
+                            0))
                     .toList();
             Call call = call(times, 4, true);
             List<Committed> begun = commits.stream()
@@ -55,7 +58,8 @@ class RandomHistoriesTest {
                         call,
                         Past.GROUP,
                         Past.ORDERS,
-                        begun.get(random.nextInt(begun.size())).offset());
+                        begun.get(random.nextInt(begun.size())).offset(),
+                        0);
                 Past past = new Past().add(read);
                 commits.forEach(past::add);
                 boolean isValid = hasOrder(commits, read, OffsetRead.NONE);

@@ -18,7 +18,7 @@ public final class ActiveFaults {
     private static final Logger LOGGER = LoggerFactory.getLogger(Fault.class);
 
     private final Engine engine;
-    private final List<Fault> active = new ArrayList<>();
+    private final List<ActiveFault> active = new ArrayList<>();
 
     /** Begins without faults. */
     public ActiveFaults(Engine engine) {
@@ -41,18 +41,29 @@ public final class ActiveFaults {
      * @param disturbance what the engine does; it is ended only once
      */
     public Fault add(String description, Disturbance disturbance) {
-        Fault fault = new ActiveFault(description, disturbance);
+        return add(new ActiveFault(description, disturbance, true));
+    }
+
+    /** As {@link #add}, but {@link #all} leaves the fault out. */
+    public Fault addUnlisted(String description, Disturbance disturbance) {
+        return add(new ActiveFault(description, disturbance, false));
+    }
+
+    private Fault add(ActiveFault fault) {
         synchronized (active) {
             active.add(fault);
         }
-        engine.record("fault", description);
+        engine.record("fault", fault.description);
         return fault;
     }
 
     /** {@return all active faults, oldest first} */
     public List<Fault> all() {
         synchronized (active) {
-            return List.copyOf(active);
+            return active.stream()
+                    .filter(fault -> fault.isListed)
+                    .map(Fault.class::cast)
+                    .toList();
         }
     }
 
@@ -60,12 +71,14 @@ public final class ActiveFaults {
 
         private final String description;
         private final Disturbance disturbance;
+        private final boolean isListed;
         /** Each function stops the wait for an event or a time that would end this fault. */
         private final List<Runnable> waits = new CopyOnWriteArrayList<>();
 
-        ActiveFault(String description, Disturbance disturbance) {
+        ActiveFault(String description, Disturbance disturbance, boolean isListed) {
             this.description = description;
             this.disturbance = disturbance;
+            this.isListed = isListed;
         }
 
         @Override

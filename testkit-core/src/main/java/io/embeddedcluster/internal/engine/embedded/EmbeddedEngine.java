@@ -1,9 +1,11 @@
 package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.check.ClusterCheck;
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -214,6 +216,11 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public KafkaHistory history() {
         return history;
+    }
+
+    @Override
+    public Disturbance plant(BrokerBug bug, String description) {
+        return running.bugs().plant(bug, () -> running.live().journal().record("cluster", "fault-fired", description));
     }
 
     @Override

@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeSpecs {
 
     private final ClusterPlan plan;
+    private final PlantedBugs bugs = new PlantedBugs();
     private final String clusterId;
     private final int firstLeader;
     private final KafkaRelease release;
@@ -304,6 +305,10 @@ final class NodeSpecs {
                 release,
                 login,
                 clusterId);
-        return new BrokerNode(host, spec, observers);
+        return new BrokerNode(host, spec, observers, new PlantedBrokerRules(bugs));
+    }
+
+    PlantedBugs bugs() {
+        return bugs;
     }
 }

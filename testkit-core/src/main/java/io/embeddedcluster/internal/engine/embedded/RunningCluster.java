@@ -426,6 +426,10 @@ public final class RunningCluster {
         return specs.brokerSessionTimeout();
     }
 
+    PlantedBugs bugs() {
+        return specs.bugs();
+    }
+
     Recording recording() {
         return recording;
     }

@@ -33,5 +33,7 @@ public enum KafkaCapability implements Capability {
     /** The engine shows the tree of znodes. */
     ZNODES,
     /** The engine records what clients ask and are answered, and checks the effects of applications. */
-    HISTORY
+    HISTORY,
+    /** The engine makes its brokers break a promise of Kafka on purpose. */
+    PLANTED_BUGS
 }

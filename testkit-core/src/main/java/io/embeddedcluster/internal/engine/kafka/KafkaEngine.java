@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
+import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeControl;
 import java.util.List;
@@ -86,6 +88,16 @@ public interface KafkaEngine extends Engine {
     default KafkaHistory history() {
         require(KafkaCapability.HISTORY, "a history");
         throw new IllegalStateException("engine " + name() + " has the capability HISTORY, but no history");
+    }
+
+    /**
+     * Plants a bug in all brokers; needs {@link KafkaCapability#PLANTED_BUGS}.
+     *
+     * @param description for the journal
+     */
+    default Disturbance plant(BrokerBug bug, String description) {
+        throw new IllegalStateException(
+                "engine " + name() + " has the capability PLANTED_BUGS, but cannot plant " + bug);
     }
 
     /** {@return the transactions} */

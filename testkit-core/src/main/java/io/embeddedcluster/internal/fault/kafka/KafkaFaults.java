@@ -1,17 +1,21 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.fault.Event;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.fault.NodeFaults;
 import io.embeddedcluster.fault.Reaction;
 import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.EventReaction;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -87,5 +91,13 @@ public class KafkaFaults extends FaultInjector implements Faults {
     @Override
     public FaultSchedule schedule(long seed) {
         return KafkaFaultSchedule.of(new Nemesis.Target(nodes, engine, this), active, seed);
+    }
+
+    @Override
+    public Fault plant(BrokerBug bug) {
+        String description = "planted bug " + Objects.requireNonNull(bug, "bug");
+        active.require(KafkaCapability.PLANTED_BUGS, description);
+        requireBrokers(engine);
+        return active.addUnlisted(description, engine.plant(bug, description));
     }
 }

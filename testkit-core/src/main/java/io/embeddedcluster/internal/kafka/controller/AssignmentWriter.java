@@ -132,7 +132,7 @@ final class AssignmentWriter {
             callback.accept(ErrorCode.NONE);
             return;
         }
-        PartitionPlan states = new PartitionPlan(withNewLeaders(image, topic, changed));
+        PartitionPlan states = new PartitionPlan(withNewLeaders(image, topic, changed), Set.of());
         List<ZnodeChange> changes = new ArrayList<>();
         changes.add(ZnodeChange.put(
                 ZnodePaths.topic(topic.name()),

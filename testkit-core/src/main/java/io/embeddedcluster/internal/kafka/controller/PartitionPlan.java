@@ -16,13 +16,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * All partitions in an image that differ from the rules, as a pure function of the image and the rules.
  *
  * @param wanted each such partition as the rules require it
+ * @param forbidden the partitions among them with an unclean election that is not allowed; only broken rules make such an election
  */
-record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted) {
+record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted, Set<TopicPartition> forbidden) {
 
     /**
      * Compares the image with the rules, except for topics that are being deleted.
@@ -40,6 +42,7 @@ record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted) {
             MetadataImage settled,
             Map<TopicPartition, ElectionType> elections) {
         SortedMap<TopicPartition, PartitionImage> wanted = new TreeMap<>();
+        Set<TopicPartition> forbidden = new TreeSet<>();
         image.topics().values().stream()
                 .filter(topic -> !image.topicsToDelete().contains(topic.name()))
                 .forEach(topic -> {
@@ -48,14 +51,20 @@ record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted) {
                     for (PartitionImage partition : topic.partitions()) {
                         TopicPartition id = new TopicPartition(topic.name(), partition.partition());
                         ElectionType asked = elections.get(id);
-                        LeaderElector its = asked == null ? elector : new LeaderElector(rules, asked.settings(usual));
+                        ElectionSettings settings = asked == null ? usual : asked.settings(usual);
+                        LeaderElector its = asked == null ? elector : new LeaderElector(rules, settings);
                         boolean waits = asked == null && isStillLeaderless(id, image, settled);
                         its.decide(partition, Liveness.of(image, partition, rules))
                                 .filter(next -> !(waits && partition.isUncleanElection(next)))
-                                .ifPresent(next -> wanted.put(id, next));
+                                .ifPresent(next -> {
+                                    wanted.put(id, next);
+                                    if (!settings.isUncleanAllowed() && partition.isUncleanElection(next)) {
+                                        forbidden.add(id);
+                                    }
+                                });
                     }
                 });
-        return new PartitionPlan(wanted);
+        return new PartitionPlan(wanted, forbidden);
     }
 
     private static boolean isStillLeaderless(TopicPartition id, MetadataImage image, MetadataImage before) {
@@ -71,12 +80,12 @@ record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted) {
         return wanted.isEmpty();
     }
 
-    /** Returns the new leaders that may lack committed records, according to the image. */
+    /** Returns the new leaders that may lack committed records, according to the image. A forbidden election is left out, because it excuses no loss. */
     List<UncleanLeaderElected> uncleanElections(MetadataImage image) {
         List<UncleanLeaderElected> unclean = new ArrayList<>();
         wanted.forEach((id, next) -> image.topic(id.topic())
                 .ifPresent(topic -> image.partition(id)
-                        .filter(was -> was.isUncleanElection(next))
+                        .filter(was -> was.isUncleanElection(next) && !forbidden.contains(id))
                         .ifPresent(was -> unclean.add(new UncleanLeaderElected(
                                 topic.topicId().toString(), id.partition(), next.leaderEpoch())))));
         return unclean;

@@ -425,7 +425,7 @@ public final class LeaderReplica implements ReplicaRole {
                 least = Math.min(least, entry.getValue().endOffset());
             }
         }
-        if (least <= highWatermark || isUnderMinIsr() || !elr.isEmpty()) {
+        if (least <= highWatermark || isUnderMinIsr() || rules.freezesHighWatermark(!elr.isEmpty())) {
             return completeReplicated();
         }
         highWatermark = least;

@@ -240,13 +240,17 @@ public final class ReplicaReader {
             PartitionLog log = hosted.log();
             long highWatermark = hosted.replica().highWatermark();
             long lastStableOffset = log.transactions().lastStableOffset(highWatermark);
-            long readable = params.isReadCommitted() ? rules.stableEnd(lastStableOffset, highWatermark) : highWatermark;
-            long limit = params.readsToLogEnd() ? log.endOffset() : rules.readableEnd(readable, log.endOffset());
+            long limit = params.readsToLogEnd()
+                    ? log.endOffset()
+                    : params.isReadCommitted()
+                            ? rules.stableEnd(lastStableOffset, highWatermark)
+                            : rules.readableEnd(highWatermark, log.endOffset());
             if (maxBytes < 0 && fetch.fetchOffset() >= log.startOffset() && fetch.fetchOffset() < limit) {
                 // Observed: broker 4.4 answers a negative size with this error if there are records to read.
                 return ReplicaRead.refused(ErrorCode.UNKNOWN_SERVER_ERROR);
             }
-            LogRead read = log.read(fetch.fetchOffset(), maxBytes, limit, atLeastOneBatch);
+            long start = params.readsToLogEnd() ? fetch.fetchOffset() : rules.readableStart(fetch.fetchOffset(), limit);
+            LogRead read = log.read(start, maxBytes, limit, atLeastOneBatch);
             if (read.error() != ErrorCode.NONE) {
                 return ReplicaRead.refused(read.error());
             }
@@ -258,7 +262,7 @@ public final class ReplicaReader {
                     read,
                     highWatermark,
                     lastStableOffset,
-                    aborted,
+                    rules.namesAbortedTransactions(!aborted.isEmpty()) ? aborted : List.of(),
                     log.startOffset(),
                     EpochEnd.UNKNOWN,
                     ReplicaRead.NO_PREFERRED_REPLICA);

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The decisions of brokers on which Kafka's guarantees depend.
  *
- * <p>Brokers use this class unchanged. A simulation can override a method, and must then find the broken guarantee.
+ * <p>This class has Kafka's decisions. A simulation or a planted bug overrides a method, and a check must then find the broken guarantee.
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/kafka+Detailed+Replication+Design+V3 Kafka replication design
  */
@@ -61,6 +61,16 @@ public class BrokerRules {
         return isrSize < minInsyncReplicas;
     }
 
+    /** {@return whether the high watermark must not rise, because a replica outside the ISR may be elected (KIP-966)} */
+    public boolean freezesHighWatermark(boolean hasEligibleReplicas) {
+        return hasEligibleReplicas;
+    }
+
+    /** {@return the offset from which a consumer's fetch is read} */
+    public long readableStart(long fetchOffset, long readableEnd) {
+        return fetchOffset;
+    }
+
     /** {@return the end of the records that consumers can read; exclusive} */
     public long readableEnd(long highWatermark, long logEndOffset) {
         return highWatermark;
@@ -69,6 +79,11 @@ public class BrokerRules {
     /** {@return the end of the records that read-committed consumers can read; exclusive} */
     public long stableEnd(long lastStableOffset, long highWatermark) {
         return lastStableOffset;
+    }
+
+    /** {@return whether the answer to a read-committed consumer names the aborted transactions among its records} */
+    public boolean namesAbortedTransactions(boolean hasAny) {
+        return hasAny;
     }
 
     /**

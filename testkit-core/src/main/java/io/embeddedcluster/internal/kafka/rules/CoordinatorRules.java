@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.kafka.rules;
 
 /**
  * The decisions of coordinators on which Kafka's guarantees for consumer groups and transactions depend. Each has its own method, so that a
- * simulation can break it.
+ * simulation or a planted bug can break it.
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-98+-+Exactly+Once+Delivery+and+Transactional+Messaging KIP-98: Exactly Once Delivery and Transactional Messaging
  */
@@ -63,6 +63,11 @@ public class CoordinatorRules {
     /** {@return whether a producer is fenced, so that it can no longer change its transaction} */
     public boolean isFenced(short epoch, short presentEpoch) {
         return epoch != presentEpoch;
+    }
+
+    /** {@return whether the markers of a transaction say that it is committed} */
+    public boolean writesCommitMarkers(boolean isTransactionCommitted) {
+        return isTransactionCommitted;
     }
 
     /**

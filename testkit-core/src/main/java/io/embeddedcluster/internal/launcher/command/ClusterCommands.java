@@ -29,6 +29,7 @@ public final class ClusterCommands {
         new ClusterRequests(cluster).addTo(commands);
         new FaultCommands(handle).addTo(commands);
         new StormCommand(cluster).addTo(commands);
+        new PlantCommand(cluster).addTo(commands);
         return commands;
     }
 }

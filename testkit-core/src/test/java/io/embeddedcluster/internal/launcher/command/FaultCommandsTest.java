@@ -98,6 +98,13 @@ class FaultCommandsTest {
     }
 
     @Test
+    void aBugIsPlantedByItsName() {
+        assertThat(answer("plant commits-aborted-transactions"))
+                .isEqualTo("ok planted bug COMMITS_ABORTED_TRANSACTIONS");
+        assertThat(answer("plant a-tree")).contains("bug: a-tree", "acknowledges-before-replication");
+    }
+
+    @Test
     void aStormPassesAndLeavesNothing() {
         assertThat(answer("storm 7 1s")).startsWith("ok faults.schedule(7L).");
         assertThat(answer("status")).endsWith("faults=0");

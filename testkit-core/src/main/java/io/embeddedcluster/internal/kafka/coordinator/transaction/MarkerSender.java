@@ -106,7 +106,8 @@ public final class MarkerSender {
             WritableTxnMarker marker = new WritableTxnMarker()
                     .producerId(transaction.producer().id())
                     .producerEpoch(transaction.producer().epoch())
-                    .transactionResult(transaction.status() == TransactionStatus.PREPARE_COMMIT)
+                    .transactionResult(context.rules()
+                            .writesCommitMarkers(transaction.status() == TransactionStatus.PREPARE_COMMIT))
                     .coordinatorEpoch(context.leaderEpoch());
             marker.topics().addAll(topics.values());
             WriteTxnMarkersRequest request = new WriteTxnMarkersRequest();

@@ -1,0 +1,24 @@
+package io.embeddedcluster.internal.launcher.command;
+
+import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fault.BrokerBug;
+import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.internal.command.CommandTable;
+
+/** The command that plants a bug in the brokers, until the program ends. */
+final class PlantCommand {
+
+    private final Faults faults;
+
+    PlantCommand(Cluster cluster) {
+        this.faults = cluster.faults();
+    }
+
+    void addTo(CommandTable commands) {
+        commands.ask(
+                "plant <bug>",
+                1,
+                words -> faults.plant(EnumNames.of(BrokerBug.class, "bug", words.get(0)))
+                        .description());
+    }
+}

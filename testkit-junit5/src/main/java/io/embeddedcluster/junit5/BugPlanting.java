@@ -1,0 +1,62 @@
+package io.embeddedcluster.junit5;
+
+import io.embeddedcluster.Cluster;
+import io.embeddedcluster.EngineCapability;
+import io.embeddedcluster.fault.BrokerBug;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+/** Plants the bugs that {@link PlantedBug} names before each test, and removes them afterwards. */
+final class BugPlanting implements BeforeEachCallback, AfterEachCallback {
+
+    private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(BugPlanting.class);
+
+    @Override
+    public void beforeEach(ExtensionContext test) {
+        List<BrokerBug> bugs = TestAnnotations.placesAround(test)
+                .flatMap(place -> AnnotationSupport.findAnnotation(place, PlantedBug.class).stream())
+                .flatMap(annotation -> Stream.of(annotation.value()))
+                .distinct()
+                .toList();
+        if (bugs.isEmpty()) {
+            throw misuse(test, "it names no bug (expected: at least one)");
+        }
+        Cluster cluster = ClusterDeclaration.find(KafkaSystem.INSTANCE, test)
+                .orElseThrow(() -> misuse(test, "there is no cluster (expected: @EmbeddedCluster)"))
+                .cluster()
+                .cluster();
+        if (!cluster.supports(EngineCapability.PLANTED_BUGS)) {
+            throw new TestAbortedException("the cluster's engine lacks " + EngineCapability.PLANTED_BUGS);
+        }
+        test.getStore(NAMESPACE)
+                .put(
+                        Planted.class,
+                        new Planted(bugs.stream().map(cluster.faults()::plant).toList()));
+    }
+
+    private static ExtensionConfigurationException misuse(ExtensionContext test, String problem) {
+        return new ExtensionConfigurationException("@PlantedBug on " + test.getRequiredTestMethod() + ": " + problem);
+    }
+
+    /** If the test has passed, the report entry tells whether the test has missed the bug, or has never made it fire. */
+    @Override
+    public void afterEach(ExtensionContext test) {
+        Planted planted = test.getStore(NAMESPACE).remove(Planted.class, Planted.class);
+        if (planted != null) {
+            for (Fault bug : planted.bugs()) {
+                bug.close();
+                test.publishReportEntry(bug.description(), "fired " + bug.timesFired() + " times");
+            }
+        }
+    }
+
+    private record Planted(List<Fault> bugs) {}
+}

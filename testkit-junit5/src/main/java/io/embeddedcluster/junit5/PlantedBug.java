@@ -1,0 +1,34 @@
+package io.embeddedcluster.junit5;
+
+import io.embeddedcluster.fault.BrokerBug;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Plants bugs in the brokers while a test runs, so that a team can prove that the test would fail.
+ *
+ * <pre>{@code
+ * @Test
+ * @PlantedBug(ACKNOWLEDGES_BEFORE_REPLICATION)
+ * void ordersSurviveTheLossOfALeader(Cluster cluster) { … }
+ * }</pre>
+ *
+ * <p>On a class, the annotation applies to each test of the class and of its nested classes. It changes nothing else: it injects no other
+ * fault, and does not switch the history on. The damage stays in the cluster, so give the test its own cluster. If the engine cannot plant
+ * bugs, JUnit skips the test.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+@ExtendWith(BugPlanting.class)
+public @interface PlantedBug {
+
+    /** {@return the bugs; at least one} */
+    BrokerBug[] value();
+}

@@ -1,0 +1,89 @@
+package io.embeddedcluster.fault;
+
+/**
+ * A bug that a test can plant in the brokers, to prove that the test would fail. With each bug, the brokers break one of Kafka's promises.
+ *
+ * @see Faults#plant
+ */
+public enum BrokerBug {
+    /**
+     * The leader acknowledges a batch with {@code acks=all} before its followers have the batch; shows if the leader dies before they
+     * have fetched it.
+     */
+    ACKNOWLEDGES_BEFORE_REPLICATION("lost-write"),
+    /** The leader acknowledges a batch although too few replicas are in sync; shows if a replica that was out of sync leads next. */
+    IGNORES_MIN_INSYNC_REPLICAS("lost-write"),
+    /** The controller elects a replica that is out of sync, although the topic forbids this; shows if all in-sync replicas are down. */
+    ELECTS_OUTSIDE_ISR("lost-write"),
+    /**
+     * The controller keeps a replica eligible that has lost records in a power loss; shows if this replica returns while the other
+     * replicas are down.
+     */
+    ELECTS_AFTER_POWER_LOSS("lost-write"),
+    /**
+     * A former leader keeps records that the new leader does not have; shows if a leader dies with such records, and returns after new
+     * records were written.
+     */
+    KEEPS_DIVERGED_RECORDS("diverged-replica"),
+    /**
+     * The leader ignores the sequences of idempotent producers, and appends a repeated batch again; shows if a producer loses an answer.
+     */
+    APPENDS_DUPLICATES("duplicate-batch"),
+    /**
+     * A new leader does not know the batches that idempotent producers sent to the former leader; shows if a leader dies instead of
+     * answering.
+     */
+    FORGETS_PRODUCERS_AT_FAILOVER("duplicate-batch"),
+    /**
+     * The leader appends a batch of an idempotent producer although an earlier batch is missing; shows if a batch is refused while the
+     * next batch is on its way.
+     */
+    APPENDS_OUT_OF_ORDER("reordered-write"),
+    /** Consumers with {@code read_uncommitted} get records above the high watermark; shows if the leader dies before its followers have fetched these records. */
+    SHOWS_UNREPLICATED_RECORDS("uncommitted-read"),
+    /** Consumers with {@code read_committed} get records of open transactions; shows if such a transaction is aborted. */
+    SHOWS_OPEN_TRANSACTIONS("aborted-read"),
+    /**
+     * The leader does not tell consumers with {@code read_committed} which transactions were aborted; shows if a transaction is aborted.
+     */
+    SHOWS_ABORTED_RECORDS("aborted-read"),
+    /** The leader begins to read one offset too late; shows if a consumer is several records behind, and the next batch has one record. */
+    SKIPS_RECORDS("skipped-records"),
+    /**
+     * A coordinator answers before its followers have the change; shows if the coordinator of a group dies before they have fetched a
+     * commit.
+     */
+    ACKNOWLEDGES_COMMITS_BEFORE_REPLICATION("lost-commit"),
+    /**
+     * A coordinator accepts the commit of a member that has lost its partition; shows if a member commits after a rebalance that it has
+     * missed.
+     */
+    ACCEPTS_COMMITS_OF_FORMER_OWNERS("unfenced-commit"),
+    /** A coordinator commits the offsets of an aborted transaction; shows if a client then reads the committed offset. */
+    KEEPS_ABORTED_OFFSETS("aborted-commit"),
+    /**
+     * A coordinator assigns a partition before its owner has released it; shows if a member joins a group with
+     * {@code group.protocol=consumer}.
+     */
+    ASSIGNS_HELD_PARTITIONS("two-owners"),
+    /** A coordinator writes commit markers for an aborted transaction; shows if a producer aborts a transaction. */
+    COMMITS_ABORTED_TRANSACTIONS("torn-transaction"),
+    /** A coordinator writes abort markers for a committed transaction; shows if a producer commits a transaction. */
+    ABORTS_COMMITTED_TRANSACTIONS("torn-transaction"),
+    /**
+     * A coordinator lets a fenced producer end a transaction; shows if an old instance commits while a new instance with its
+     * {@code transactional.id} has a transaction open.
+     */
+    IGNORES_PRODUCER_FENCING("torn-transaction");
+
+    private final String anomaly;
+
+    BrokerBug(String anomaly) {
+        this.anomaly = anomaly;
+    }
+
+    /** {@return the name of the anomaly that {@code cluster.check()} reports if the bug has done harm, such as {@code lost-write}} */
+    public String anomaly() {
+        return anomaly;
+    }
+}
