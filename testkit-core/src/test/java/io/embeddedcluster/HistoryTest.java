@@ -182,7 +182,7 @@ class HistoryTest {
                     .message()
                     .startsWith("doubled-effect: \"order-7\" was shipped twice")
                     .containsSubsequence(
-                            "a fetched", "before it had committed", "so b", "member-left", "group-rebalanced");
+                            "a fetched", "before it had committed", "so consumer b", "member-left", "group-rebalanced");
             assertThat(cluster.history().findings())
                     .extracting(Finding::name)
                     .containsExactly("doubled-effect", "redelivered-records");

@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.RequestLog;
+import io.embeddedcluster.history.JournalEntry;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -182,6 +185,40 @@ class RedisFaultsTest {
 
             assertThat(client.get(KEY)).isNull();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "20, false"})
+    void replicaCatchesUpFromTheBacklogIfItHasMissedLittle(int missedWrites, boolean isPartial) {
+        try (Jedis client = connect(master);
+                Jedis reader = connect(replica)) {
+            client.set(KEY, "");
+            redis.await().isFullyReplicated();
+            int attachments = attachments().size();
+
+            Fault cut = redis.faults().between(master, replica).cut();
+            redis.faults().between(master, replica).reset();
+            redis.await()
+                    .until(
+                            "the master has no replica",
+                            () -> client.info("replication").contains("connected_slaves:0"));
+            for (int i = 0; i < missedWrites; i++) {
+                client.append(KEY, "x".repeat(100_000));
+            }
+            cut.close();
+            redis.await().isFullyReplicated();
+
+            assertThat(attachments().get(attachments)).endsWith("partial=" + isPartial);
+            reader.readonly();
+            assertThat(reader.strlen(KEY)).isEqualTo(missedWrites * 100_000L);
+        }
+    }
+
+    private List<String> attachments() {
+        return redis.journal().entries().stream()
+                .filter(entry -> entry.kind().equals("replica-attached"))
+                .map(JournalEntry::detail)
+                .toList();
     }
 
     @Test

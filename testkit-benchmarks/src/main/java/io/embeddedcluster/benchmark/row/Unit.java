@@ -26,6 +26,9 @@ public enum Unit {
 
     /** {@return how many times better the first value is} */
     public double ratio(double first, double second) {
+        if (first == 0 && second == 0) {
+            return 1;
+        }
         return moreIsBetter ? first / second : second / first;
     }
 }

@@ -82,9 +82,11 @@ final class ClassicGroupChecker {
     private static Story story(Left left, Assigned stayed, Assigned joined) {
         String group = left.member().group();
         return new Story(
-                "group " + group + " rebalanced twice, and " + stayed.call().client() + " had to join again each time: "
+                "group " + group + " rebalanced twice, and consumer "
+                        + stayed.call().client() + " had to join again each time: consumer "
                         + left.call().client() + " left "
-                        + Story.at(left.call()) + ", and " + joined.call().client() + " joined "
+                        + Story.at(left.call()) + ", and consumer "
+                        + joined.call().client() + " joined "
                         + Story.at(joined.call())
                         + "; without a group.instance.id, an instance that restarts is a new member",
                 group,

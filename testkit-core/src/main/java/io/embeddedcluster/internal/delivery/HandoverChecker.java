@@ -58,8 +58,8 @@ final class HandoverChecker {
 
     /** {@return why two members have got the same record} */
     static String whyTwice(Tenure before, Fetched first, Tenure after, Fetched again) {
-        return before.client() + " fetched " + Story.at(first.call()) + ", but " + before.ending()
-                + " before it had committed; so " + after.client() + ", which got the partition "
+        return "consumer " + before.client() + " fetched " + Story.at(first.call()) + ", but " + before.ending()
+                + " before it had committed; so consumer " + after.client() + ", which got the partition "
                 + Story.at(after.assignment.call()) + ", fetched again " + Story.at(again.call());
     }
 
@@ -76,12 +76,13 @@ final class HandoverChecker {
                     () -> story(
                             commit.call(),
                             start.call(),
-                            before.client() + " committed offset " + commit.offset() + " of " + tenure.partition
-                                    + ", the end of all that it had fetched, and then "
+                            "consumer " + before.client() + " committed offset " + commit.offset() + " of "
+                                    + tenure.partition
+                                    + ", which covers all records that it had fetched, and then "
                                     + before.ending()
-                                    + "; its successor began there, so if it committed before its work was done, group "
+                                    + "; the next consumer began at this offset, so group "
                                     + tenure.group()
-                                    + " never gets these records again"));
+                                    + " has lost each record that was committed before its work was done"));
         }
     }
 

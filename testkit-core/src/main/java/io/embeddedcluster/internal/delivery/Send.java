@@ -114,8 +114,9 @@ final class Send {
         }
         return answer + " with acks=all"
                 + log.uncleanEpochAfter(acknowledged.leaderEpoch())
-                        .map(epoch -> ", but an unclean election (leader epoch " + epoch
-                                + ") made a replica the leader that did not have it")
+                        .map(
+                                epoch -> ", but an unclean election (leader epoch " + epoch
+                                        + ") chose a replica that did not have it; unclean.leader.election.enable=true allows this")
                         .orElse(", but the log of the leader does not have it at offset " + acknowledged.offset());
     }
 

@@ -71,7 +71,7 @@ final class WriteChecker {
                         sent(last) + ", and it is not in the log: " + Send.reasonOfRetry(last) + " "
                                 + Story.at(last.call())
                                 + (send.attemptCount() == 1
-                                        ? ", and the producer has not retried"
+                                        ? ", and the producer has not sent it again; with retries=0, only the result of send() shows this error"
                                         : ", and the producer has stopped after " + send.attemptCount()
                                                 + " attempts")));
     }

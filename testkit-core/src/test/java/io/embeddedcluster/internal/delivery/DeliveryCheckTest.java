@@ -70,7 +70,7 @@ class DeliveryCheckTest {
                 past().refuse(batch("a coat")),
                 "ALLOWED abandoned-write",
                 "answered NOT_LEADER_OR_FOLLOWER",
-                "has not retried");
+                "has not sent it again");
         shows(past().refuse(batch("a coat")).refuse(batch("a coat")), "ALLOWED abandoned-write", "after 2 attempts");
         showsNothing(past().refuse(batch("a coat")).write("a coat"));
     }

@@ -39,8 +39,8 @@ class EffectCheckTest {
 
         only(past.findings(EXACTLY_ONCE))
                 .isEqualTo(
-                        "BROKEN doubled-effect: \"order-7\" was shipped twice, at 11 ms and at 19 ms: a fetched at 9 ms, but lost the partition in a"
-                                + " rebalance before it had committed; so b, which got the partition at 13 ms, fetched again at 17 ms");
+                        "BROKEN doubled-effect: \"order-7\" was shipped twice, at 11 ms and at 19 ms: consumer a fetched at 9 ms, but lost the partition in a"
+                                + " rebalance before it had committed; so consumer b, which got the partition at 13 ms, fetched again at 17 ms");
         assertThat(past.findings(AT_LEAST_ONCE)).isEmpty();
     }
 

@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +36,7 @@ class MutualTlsClientsTest {
             .brokerConfig("ssl.client.auth", "required")
             .user("shop", "secret")
             .acl("shop", "read,write topic orders")
-            .acl("shop", "read group billing")
+            .acl("shop", "read group orders")
             .start();
     private final String authority = cluster.trustStore().pemPath();
     private final ClientCertificate certificate = cluster.users().certificate("shop");
@@ -53,9 +54,11 @@ class MutualTlsClientsTest {
     void kafkasOwnClient(String version) throws Exception {
         Path jar = Path.of(System.getProperty("kafka.clients.directory"), "kafka-clients-" + version + ".jar");
         StringWriter settings = new StringWriter();
-        cluster.clientProperties().store(settings, null);
+        Properties properties = cluster.clientProperties();
+        properties.setProperty("client.id", "orders");
+        properties.store(settings, null);
         assertThat(IsolatedClasses.run(SecuredClientProgram.class, List.of(jar), settings.toString(), () -> {}))
-                .isEqualTo("1");
+                .isEqualTo(version + "\norders: [order 1]");
     }
 
     @Test

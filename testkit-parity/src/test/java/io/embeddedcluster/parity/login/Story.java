@@ -33,6 +33,8 @@ enum Story {
     ONE_PART(client -> client.handshake(1, "PLAIN").token("orders")),
     FOUR_PARTS(client -> client.handshake(1, "PLAIN").token("\0orders\0secret\0more")),
     FIVE_PARTS(client -> client.handshake(1, "PLAIN").token("\0orders\0secret\0more\0again")),
+    LONG_TOKEN(client -> client.plain("orders", "x".repeat(500_000)).gets("Invalid")),
+    TOKEN_OVER_THE_LIMIT(client -> client.plain("orders", "x".repeat(530_000)).gets(RawClient.CLOSED)),
     EMPTY_TOKEN(client -> client.handshake(1, "PLAIN").token("")),
     UNKNOWN_MECHANISM(client -> client.handshake(1, "GSSAPI").handshake(1, "PLAIN")),
     MECHANISM_THAT_IS_NOT_ENABLED(client -> client.handshake(1, "SCRAM-SHA-512")),

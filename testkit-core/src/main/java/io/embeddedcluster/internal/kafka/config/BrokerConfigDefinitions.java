@@ -64,6 +64,7 @@ final class BrokerConfigDefinitions {
                 "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
                 listOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"));
         all.add("sasl.oauthbearer.clock.skew.seconds", ConfigType.INT, "30", atLeast(0));
+        all.add("sasl.server.max.receive.size", ConfigType.INT, "524288", atLeast(1));
         all.add("socket.request.max.bytes", ConfigType.INT, "104857600", atLeast(1));
         all.add(BrokerConfig.CLIENT_AUTH, ConfigType.STRING, "none", oneOf("required", "requested", "none"));
         all.add(BrokerConfig.PRINCIPAL_RULES, ConfigType.STRING, "DEFAULT", ConfigRule.NONE);

@@ -227,6 +227,11 @@ public final class ClientLogin {
         return user;
     }
 
+    /** {@return the largest request of a client that has not finished its login, in bytes} */
+    public int maxRequestBytes() {
+        return rules.maxRequestBytes();
+    }
+
     /** {@return how long a client waits until it learns that its login has failed} */
     public Duration refusalDelay() {
         return rules.refusalDelay();

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param mechanisms the mechanisms that clients can choose; empty if clients need no login
  * @param lifetime how long a login counts; zero if it counts as long as the connection
  * @param refusalDelay how long a client waits until it learns that its login has failed
+ * @param maxRequestBytes the largest request of a client that has not finished its login
  * @param acceptsRepeatedNonces whether a client may repeat its own nonce, against RFC 5802
  * @param tokens reads access tokens; null if no broker offers OAUTHBEARER
  * @param clockSkew how long after its expiry the broker still accepts an access token
@@ -26,6 +27,7 @@ public record LoginRules(
         List<SaslMechanism> mechanisms,
         Duration lifetime,
         Duration refusalDelay,
+        int maxRequestBytes,
         boolean acceptsRepeatedNonces,
         @Nullable SignedTokens tokens,
         Duration clockSkew,
@@ -33,7 +35,7 @@ public record LoginRules(
 
     /** Clients need no login. */
     public static final LoginRules NONE = new LoginRules(
-            new Users(Map.of()), List.of(), Duration.ZERO, Duration.ZERO, false, null, Duration.ZERO, null);
+            new Users(Map.of()), List.of(), Duration.ZERO, Duration.ZERO, 0, false, null, Duration.ZERO, null);
 
     /** Copies the list. */
     public LoginRules {
@@ -47,6 +49,7 @@ public record LoginRules(
                 SaslMechanism.enabled(config),
                 Duration.ofMillis(config.longValue("connections.max.reauth.ms")),
                 Duration.ofMillis(config.intValue("connection.failed.authentication.delay.ms")),
+                config.intValue("sasl.server.max.receive.size"),
                 release.acceptsRepeatedNonces(),
                 tokens,
                 Duration.ofSeconds(config.intValue("sasl.oauthbearer.clock.skew.seconds")),
@@ -56,7 +59,15 @@ public record LoginRules(
     /** Returns these rules for the broker that has this store. */
     public LoginRules with(ScramStore store) {
         return new LoginRules(
-                users, mechanisms, lifetime, refusalDelay, acceptsRepeatedNonces, tokens, clockSkew, store);
+                users,
+                mechanisms,
+                lifetime,
+                refusalDelay,
+                maxRequestBytes,
+                acceptsRepeatedNonces,
+                tokens,
+                clockSkew,
+                store);
     }
 
     Optional<ScramCredential> credential(String user, ScramHash hash) {

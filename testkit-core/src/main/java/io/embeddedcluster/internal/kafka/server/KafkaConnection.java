@@ -224,7 +224,7 @@ public final class KafkaConnection implements StreamHandler {
             return Optional.empty();
         }
         try {
-            return received.next();
+            return login.isLoggedIn() ? received.next() : received.next(login.maxRequestBytes());
         } catch (WireFormatException e) {
             refuse(String.valueOf(e.getMessage()));
             return Optional.empty();

@@ -80,13 +80,18 @@ public final class KafkaFrameDecoder {
      * @throws WireFormatException if its length is negative or above the limit. The rest of the stream cannot be read.
      */
     public Optional<ByteBuffer> next() {
+        return next(maxFrameBytes);
+    }
+
+    /** As above, with another limit for this frame, in bytes. */
+    public Optional<ByteBuffer> next(int limitBytes) {
         if (longFrame != null) {
             return collect(longFrame);
         }
         if (arrivedBytes < LENGTH_BYTES) {
             return Optional.empty();
         }
-        int length = checkedLength(peekLength());
+        int length = checkedLength(peekLength(), limitBytes);
         if (arrivedBytes - LENGTH_BYTES >= length) {
             advance(arrived.getFirst(), LENGTH_BYTES);
             return Optional.of(take(length));
@@ -129,10 +134,10 @@ public final class KafkaFrameDecoder {
         return first.getInt(first.position());
     }
 
-    private int checkedLength(int length) {
-        if (length < 0 || length > maxFrameBytes) {
+    private static int checkedLength(int length, int limitBytes) {
+        if (length < 0 || length > limitBytes) {
             throw new WireFormatException(
-                    0, "frame length", "frame of " + length + " bytes (expected: 0 to " + maxFrameBytes + ")");
+                    0, "frame length", "frame of " + length + " bytes (expected: 0 to " + limitBytes + ")");
         }
         return length;
     }

@@ -15,6 +15,8 @@ import io.embeddedcluster.internal.kafka.wire.message.OffsetForLeaderEpochReques
 import io.embeddedcluster.internal.kafka.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetForLeaderEpochResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -38,6 +40,7 @@ public final class OffsetForLeaderEpochHandler
     @Override
     public void handle(Request<OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse> request) {
         OffsetForLeaderEpochResponse response = new OffsetForLeaderEpochResponse();
+        List<OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult> refused = new ArrayList<>();
         for (OffsetForLeaderTopic topic : request.body().topics()) {
             OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult result =
                     new OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult().topic(topic.topic());
@@ -49,8 +52,9 @@ public final class OffsetForLeaderEpochHandler
                                     isRefused
                                             ? refusal(partition, ErrorCode.TOPIC_AUTHORIZATION_FAILED)
                                             : answer(topic.topic(), partition)));
-            response.topics().add(result);
+            (isRefused ? refused : response.topics()).add(result);
         }
+        response.topics().addAll(refused); // observed: 4.4 names refused topics last
         request.respond(response);
     }
 
