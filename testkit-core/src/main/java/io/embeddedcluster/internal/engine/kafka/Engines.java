@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.kafka;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +26,6 @@ public final class Engines {
     /** The setting that names the engine of a whole run. */
     public static final String ENGINE = "embeddedcluster.engine";
 
-    /** The setting that switches the history on for a whole run. */
-    private static final String HISTORY = "embeddedcluster.history";
-
     private Engines() {}
 
     /** {@return the name of the engine for clusters that do not name one} */
@@ -41,11 +39,7 @@ public final class Engines {
      * @throws IllegalArgumentException if the setting is neither true nor false
      */
     public static boolean asksForHistory(Map<String, String> settings) {
-        String value = setting(HISTORY, settings).orElse("false").strip();
-        if (!value.equals("true") && !value.equals("false")) {
-            throw new IllegalArgumentException(HISTORY + ": \"" + value + "\" (expected: true or false)");
-        }
-        return value.equals("true");
+        return HistorySetting.isOn(settings);
     }
 
     /** {@return the names of all settings that select an engine or belong to one} */
@@ -54,7 +48,7 @@ public final class Engines {
     }
 
     private static Set<String> settingNames(List<EngineProvider> providers) {
-        Set<String> names = new TreeSet<>(Set.of(ENGINE, HISTORY));
+        Set<String> names = new TreeSet<>(Set.of(ENGINE, HistorySetting.NAME));
         providers.forEach(provider -> names.addAll(provider.settingNames()));
         return names;
     }

@@ -1,0 +1,27 @@
+package io.embeddedcluster.internal.history;
+
+import java.util.Map;
+
+/** The setting that switches the history on for all clusters of a run, of every system. */
+public final class HistorySetting {
+
+    /** The name of the setting, and of its system property. */
+    public static final String NAME = "embeddedcluster.history";
+
+    private HistorySetting() {}
+
+    /**
+     * Returns whether all clusters record their history.
+     *
+     * @param settings if they lack the setting, the system property decides
+     * @throws IllegalArgumentException if the setting is neither true nor false
+     */
+    public static boolean isOn(Map<String, String> settings) {
+        String value =
+                settings.getOrDefault(NAME, System.getProperty(NAME, "false")).strip();
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new IllegalArgumentException(NAME + ": \"" + value + "\" (expected: true or false)");
+        }
+        return value.equals("true");
+    }
+}

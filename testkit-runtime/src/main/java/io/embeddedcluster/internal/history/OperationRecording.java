@@ -1,0 +1,148 @@
+package io.embeddedcluster.internal.history;
+
+import io.embeddedcluster.internal.host.live.SpillingLog;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of all clients of a cluster. A subclass turns the operations of its system into bytes.
+ *
+ * <p>A request has a key until its answer. The key is any object that differs from the keys of all other unanswered requests.
+ *
+ * <p>Threading: any thread.
+ *
+ * @param <T> an operation
+ */
+public abstract class OperationRecording<T> implements AutoCloseable {
+
+    private static final long MEMORY_BYTES = 32 << 20;
+
+    /** A killed node never answers its requests. If there are more, the oldest request is stored as unanswered. */
+    static final int MAX_UNANSWERED = 100_000;
+
+    private final LongSupplier clockMicros;
+    private final Map<Object, List<? extends T>> unanswered = new LinkedHashMap<>();
+
+    private volatile boolean isOn;
+    private @Nullable SpillingLog log;
+    private long lastMicros;
+
+    /** Makes a recording that is off. */
+    protected OperationRecording(LongSupplier clockMicros) {
+        this.clockMicros = clockMicros;
+    }
+
+    /** {@return the bytes of an operation} */
+    protected abstract byte[] encode(T operation);
+
+    /** {@return a function that undoes {@link #encode}; one thread uses it for all operations} */
+    protected abstract Function<ByteBuffer, T> newDecoder();
+
+    /** {@return when the request of an operation arrived} */
+    protected abstract long beginMicros(T operation);
+
+    /** Switches the recording on, if it is off. */
+    public final synchronized void start() {
+        if (log == null) {
+            log = new SpillingLog(MEMORY_BYTES);
+            isOn = true;
+        }
+    }
+
+    /** {@return whether requests are recorded} */
+    public final boolean isOn() {
+        return isOn;
+    }
+
+    /** {@return the present time; each call returns a later time} */
+    public final synchronized long tick() {
+        lastMicros = Math.max(lastMicros + 1, clockMicros.getAsLong());
+        return lastMicros;
+    }
+
+    /** Adds an operation that has ended. */
+    public final void add(T operation) {
+        byte[] bytes = encode(operation);
+        synchronized (this) {
+            if (log != null) {
+                log.append(bytes);
+            }
+        }
+    }
+
+    /** Keeps the operations of a request until its answer. An earlier request with this key gets no answer any more. */
+    public final synchronized void begin(Object key, List<? extends T> operations) {
+        giveUp(key);
+        unanswered.put(key, List.copyOf(operations));
+        if (unanswered.size() > MAX_UNANSWERED) {
+            giveUp(unanswered.keySet().iterator().next());
+        }
+    }
+
+    /** Stores the operations of a request as they are, because the request gets no answer any more. */
+    public final synchronized void giveUp(Object key) {
+        List<? extends T> operations = unanswered.remove(key);
+        if (operations != null) {
+            operations.forEach(this::add);
+        }
+    }
+
+    /** Replaces the operations of a request that has no answer yet. */
+    public final synchronized void update(Object key, List<? extends T> operations) {
+        unanswered.replace(key, List.copyOf(operations));
+    }
+
+    /** Replaces the operations of a request by the same operations with their answers. */
+    public final synchronized void end(Object key, List<? extends T> operations) {
+        if (unanswered.remove(key) != null) {
+            operations.forEach(this::add);
+        }
+    }
+
+    /**
+     * Returns all operations so far, sorted by their beginning.
+     *
+     * @throws IllegalStateException if some are lost
+     */
+    public final List<T> operations() {
+        List<T> operations = new ArrayList<>();
+        SpillingLog.Frames frames;
+        synchronized (this) {
+            if (log == null) {
+                return operations;
+            }
+            unanswered.values().forEach(operations::addAll);
+            frames = log.frames();
+        }
+        Function<ByteBuffer, T> decoder = newDecoder();
+        frames.forEach(frame -> operations.add(decoder.apply(frame)));
+        operations.sort(Comparator.comparingLong(this::beginMicros));
+        return operations;
+    }
+
+    /** Forgets all operations that have ended. */
+    public final synchronized void clear() {
+        if (log != null) {
+            log.close();
+            log = new SpillingLog(MEMORY_BYTES);
+        }
+    }
+
+    @Override
+    public final synchronized void close() {
+        isOn = false;
+        unanswered.clear();
+        SpillingLog closing = log;
+        log = null;
+        if (closing != null) {
+            closing.close();
+        }
+    }
+}
