@@ -462,7 +462,7 @@ public final class Cluster implements AutoCloseable {
         return new Effects<>(this, engine.history(), name);
     }
 
-    /** {@return what Kafka clients have asked and were answered} While it is recorded, {@link #check()} also checks the delivery. */
+    /** {@return what Kafka and ZooKeeper clients have asked and were answered} While it is recorded, {@link #check()} also checks the delivery. */
     public History history() {
         return engine.history();
     }

@@ -160,7 +160,7 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Decides whether the brokers record the {@linkplain Cluster#history() history} of their clients from the start.
+     * Decides whether the nodes record the {@linkplain Cluster#history() history} of their clients from the start.
      *
      * @param isRecorded false by default; then the system property {@code embeddedcluster.history=true} still switches it on
      */

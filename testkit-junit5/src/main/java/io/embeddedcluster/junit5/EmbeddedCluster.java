@@ -121,7 +121,7 @@ public @interface EmbeddedCluster {
     String[] topicDefaults() default {};
 
     /**
-     * {@return whether the brokers record what clients ask and are answered. Then {@code cluster.check()} also checks the delivery of records,
+     * {@return whether the nodes record what clients ask and are answered. Then {@code cluster.check()} also checks the delivery of records,
      * and the failure of a test begins with what the history shows. {@code embeddedcluster.history=true} switches this on for all tests.}
      */
     boolean history() default false;

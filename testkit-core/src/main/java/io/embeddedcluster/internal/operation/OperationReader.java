@@ -35,6 +35,10 @@ public final class OperationReader {
         return new String(in.readBytes(FIELD, true), StandardCharsets.UTF_8);
     }
 
+    List<String> texts() {
+        return in.readArray(FIELD, true, this::text);
+    }
+
     long number() {
         return in.readInt64(FIELD);
     }

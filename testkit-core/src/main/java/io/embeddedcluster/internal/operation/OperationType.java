@@ -20,7 +20,8 @@ record OperationType(Class<? extends KafkaOperation> type, BiFunction<Call, Oper
             new OperationType(Heartbeat.class, Heartbeat::read),
             new OperationType(Left.class, Left::read),
             new OperationType(TransactionEnded.class, TransactionEnded::read),
-            new OperationType(Effect.class, Effect::read));
+            new OperationType(Effect.class, Effect::read),
+            new OperationType(QuorumOperation.class, QuorumOperation::read));
 
     static int indexOf(KafkaOperation operation) {
         int index = 0;

@@ -31,6 +31,11 @@ public final class OperationWriter {
         return this;
     }
 
+    OperationWriter texts(List<String> texts) {
+        out.writeArray(texts, true, this::text);
+        return this;
+    }
+
     OperationWriter number(long number) {
         out.writeInt64(number);
         return this;

@@ -3,8 +3,8 @@ package io.embeddedcluster.internal.operation;
 /**
  * The connection over which a request came.
  *
- * @param client the client id
- * @param connection the address of the client's end
- * @param node the broker
+ * @param client the client id, or the session of a ZooKeeper client
+ * @param connection the address of the client's end; empty for a ZooKeeper client
+ * @param node the broker or the quorum node
  */
 public record Sender(String client, String connection, String node) {}

@@ -1,5 +1,5 @@
 /**
- * The operations of Kafka clients as a history keeps them, and their bytes. Entry interface: {@link io.embeddedcluster.internal.operation.KafkaOperation}. Threading: all values are immutable.
+ * The operations of Kafka and ZooKeeper clients as a history keeps them, and their bytes. Entry interface: {@link io.embeddedcluster.internal.operation.KafkaOperation}. Threading: all values are immutable.
  */
 @NullMarked
 package io.embeddedcluster.internal.operation;

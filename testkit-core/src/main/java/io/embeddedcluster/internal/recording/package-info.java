@@ -1,5 +1,5 @@
 /**
- * Turns the requests and responses of brokers into the operations of a history. Entry classes: {@link io.embeddedcluster.internal.recording.WireRecorder} for each broker, and {@link io.embeddedcluster.internal.recording.Recording} for the cluster. Threading: as each class says.
+ * Turns the requests and responses of brokers and quorum nodes into the operations of a history. Entry classes: {@link io.embeddedcluster.internal.recording.WireRecorder} for each broker, {@link io.embeddedcluster.internal.recording.QuorumRecorder} for each connection to a quorum node, and {@link io.embeddedcluster.internal.recording.Recording} for the cluster. Threading: as each class says.
  */
 @NullMarked
 package io.embeddedcluster.internal.recording;

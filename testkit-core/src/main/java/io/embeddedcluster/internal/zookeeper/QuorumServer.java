@@ -34,6 +34,7 @@ import io.embeddedcluster.internal.zookeeper.replicated.ZkLeader;
 import io.embeddedcluster.internal.zookeeper.server.ClientConnections;
 import io.embeddedcluster.internal.zookeeper.server.ClientProtocol;
 import io.embeddedcluster.internal.zookeeper.server.ClientService;
+import io.embeddedcluster.internal.zookeeper.server.ConnectionObserver;
 import io.embeddedcluster.internal.zookeeper.server.Handshake;
 import io.embeddedcluster.internal.zookeeper.server.OrphanedSessions;
 import io.embeddedcluster.internal.zookeeper.server.ReadOnlyMode;
@@ -49,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +132,16 @@ public final class QuorumServer {
                 new Handshake(spec, host, service, state, connections));
         this.raft = new RaftNode(spec.raft(), rules.raft(), host, new Machine(rules));
         this.leaderChannel = new LeaderChannel(host, raft, service);
+    }
+
+    /**
+     * Gives each later connection of a client an observer from this supplier. Connections of other nodes get none.
+     *
+     * @return this server
+     */
+    public QuorumServer showTo(Supplier<ConnectionObserver> observers) {
+        protocol.showTo(observers);
+        return this;
     }
 
     /** Joins the ensemble, and accepts client connections. */

@@ -19,6 +19,7 @@ import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
 import io.embeddedcluster.internal.oauth.TokenIssuer;
 import io.embeddedcluster.internal.observer.ClusterObserver;
+import io.embeddedcluster.internal.recording.QuorumRecorder;
 import io.embeddedcluster.internal.recording.Recording;
 import io.embeddedcluster.internal.recording.WireRecorder;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
@@ -191,8 +192,8 @@ public final class RunningCluster {
                 QuorumName.of(id),
                 port(plan.quorumPortBase(), id),
                 QUORUM_DISK,
-                host -> new QuorumProgram(
-                        specs.quorumServer(id, quorumAddresses(), host, observers, sessions.holds())));
+                host -> new QuorumProgram(specs.quorumServer(id, quorumAddresses(), host, observers, sessions.holds())
+                        .showTo(() -> new QuorumRecorder(recording, host.name().value()))));
     }
 
     private List<String> quorumAddresses() {

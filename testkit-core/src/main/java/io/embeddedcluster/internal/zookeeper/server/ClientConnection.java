@@ -50,6 +50,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
     private final RequestQueue requests;
     private final ClientLogin login;
     private final ConnectionCounters counters;
+    private final ConnectionObserver observer;
     private final long acceptedMillis;
     private ConnectionState state = new ConnectionState.New();
     private long lastActiveNanos;
@@ -67,6 +68,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         this.requests = protocol.queueOf(this);
         this.login = new ClientLogin(config, host.journal(), connections.statistics(), gate.peer());
         this.counters = new ConnectionCounters(connections.statistics());
+        this.observer = gate.isInternal() ? ConnectionObserver.NONE : protocol.newObserver();
         this.acceptedMillis = host.clock().wallMillis();
         this.lastActiveNanos = host.clock().nanos();
     }
@@ -195,6 +197,11 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         return login;
     }
 
+    /** {@return the observer of the requests and replies} */
+    ConnectionObserver observer() {
+        return observer;
+    }
+
     /** {@return a request of this client, as the rules of the edge get it} */
     EdgeRequest edgeRequest(OpCode op, String path) {
         SortedSet<RequestSubject> subjects = new TreeSet<>();
@@ -265,6 +272,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
 
     /** Sends the reply to a request. */
     void respond(ByteBuffer frame) {
+        observer.replied(frame);
         counters.responded(frame.remaining());
         send(frame);
     }
@@ -332,6 +340,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
     private void end() {
         state = new ConnectionState.Closed(session());
         connections.remove(this);
+        observer.closed();
     }
 
     boolean isClosed() {

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.zookeeper.wire.JuteReader;
 import io.embeddedcluster.internal.zookeeper.wire.OpCode;
 import io.embeddedcluster.internal.zookeeper.wire.RequestHeader;
 import io.embeddedcluster.internal.zookeeper.wire.ZkErrorCode;
+import java.util.function.Supplier;
 
 /**
  * Passes everything that clients send to its handler: four-letter words, the connect request, and all later requests.
@@ -18,12 +19,23 @@ public final class ClientProtocol {
     private final ServerContext server;
     private final FourLetterWords words;
     private final Handshake handshake;
+    private Supplier<ConnectionObserver> observers = () -> ConnectionObserver.NONE;
 
     /** Creates the protocol of one server. */
     public ClientProtocol(ServerContext server, FourLetterWords words, Handshake handshake) {
         this.server = server;
         this.words = words;
         this.handshake = handshake;
+    }
+
+    /** Gives each later connection of a client an observer from this supplier. */
+    public void showTo(Supplier<ConnectionObserver> newObservers) {
+        observers = newObservers;
+    }
+
+    /** {@return the observer for a new connection of a client} */
+    ConnectionObserver newObserver() {
+        return observers.get();
     }
 
     /** {@return whether the server serves clients now; it always answers four-letter words} */
@@ -54,6 +66,7 @@ public final class ClientProtocol {
     /** Handles a later request. */
     void request(ClientConnection client, long session, JuteReader frame) {
         touch(client, session);
+        client.observer().requested(session, frame.rest());
         client.requests().runInOrder(() -> serve(client, session, frame));
     }
 

@@ -48,6 +48,7 @@ public final class Handshake {
     void begin(ClientConnection client, JuteReader frame) {
         ConnectRequest request = ConnectRequest.read(frame);
         service.statistics().connectRequested(request.sessionId() != 0);
+        client.observer().connected(request.lastZxidSeen());
         ServedConnect connect = new ServedConnect(host, this, client, request);
         client.startHandshake(request.sessionId(), connect::start);
     }

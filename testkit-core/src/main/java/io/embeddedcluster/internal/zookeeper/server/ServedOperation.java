@@ -255,6 +255,7 @@ final class ServedOperation implements RequestVerdict.Actions {
             submit.accept(firstResult -> {});
         }
         submit.accept(result -> {
+            client.observer().applied(xid, server.state().lastZxid());
             pending.written(result);
             client.requests().answer();
         });
