@@ -23,6 +23,7 @@ import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.fault.Triggered;
 import io.embeddedcluster.fault.ZooKeeperRequestFaults;
+import io.embeddedcluster.internal.consistency.QuorumFindingKind;
 import io.embeddedcluster.internal.delivery.FindingKind;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.ConfigDocumentation;
@@ -176,7 +177,7 @@ class ReferenceTest {
                 %s
                 ## Findings of a history
 
-                A [history](history.md) shows these findings, the most serious first.
+                A [history](history.md) shows these findings: first for Kafka, then for ZooKeeper, each with the most serious first.
                 A finding that is not allowed fails the check.
 
                 %s
@@ -268,9 +269,12 @@ class ReferenceTest {
 
     private static Table findings() throws IOException {
         Table table = new Table("Finding", "Meaning");
-        Map<String, String> meanings = SourceDocumentation.of(FindingKind.class).members();
-        Stream.of(FindingKind.values())
-                .forEach(kind -> table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name()))));
+        for (Class<? extends Enum<?>> kinds : List.of(FindingKind.class, QuorumFindingKind.class)) {
+            Map<String, String> meanings = SourceDocumentation.of(kinds).members();
+            for (Enum<?> kind : kinds.getEnumConstants()) {
+                table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name())));
+            }
+        }
         return table;
     }
 

@@ -4,6 +4,8 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.check.ReleasedRecords;
+import io.embeddedcluster.internal.consistency.QuorumCheck;
+import io.embeddedcluster.internal.consistency.QuorumFindingKind;
 import io.embeddedcluster.internal.delivery.DeliveryCheck;
 import io.embeddedcluster.internal.delivery.EffectCheck;
 import io.embeddedcluster.internal.delivery.Evidence;
@@ -34,7 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** The history that our brokers record, and its checks. Threading: any thread but an event loop. */
+/** The history that our brokers and quorum nodes record, and its checks. Threading: any thread but an event loop. */
 final class BrokerHistory implements KafkaHistory {
 
     private final RunningCluster running;
@@ -94,15 +96,25 @@ final class BrokerHistory implements KafkaHistory {
         return findings;
     }
 
-    /** {@return the findings without those of effects; a partition that cannot be read does not hide the findings of the others} */
-    List<Finding> findingsOfClients() {
+    /** {@return the findings for the result of a check; its summary names only what Kafka allows} */
+    List<Finding> findingsOfCheck() {
+        return findingsOfClients().stream()
+                .filter(finding -> !finding.name().equals(QuorumFindingKind.STALE_READ.toString()))
+                .toList();
+    }
+
+    /** {@return the findings without those of effects; a partition that cannot be read does not hide the other findings} */
+    private List<Finding> findingsOfClients() {
         List<Finding> gaps = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
-        if (!running.brokers().isEmpty()) {
-            evidence(topic -> !TopicName.isInternal(topic), gaps)
-                    .ifPresent(evidence -> findings.addAll(
-                            DeliveryCheck.of(evidence, running.live().journal().entries())));
-        }
+        operations(gaps).ifPresent(operations -> {
+            if (!running.brokers().isEmpty()) {
+                evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
+                        .ifPresent(evidence -> findings.addAll(DeliveryCheck.of(
+                                evidence, running.live().journal().entries())));
+            }
+            findings.addAll(QuorumCheck.of(operations, running.live().journal().entries()));
+        });
         gaps.stream().limit(CheckResult.MAX_ANOMALIES).forEach(findings::add);
         return findings;
     }
@@ -111,7 +123,8 @@ final class BrokerHistory implements KafkaHistory {
     @Override
     public List<Finding> check(EffectQuestion question) {
         List<Finding> gaps = new ArrayList<>();
-        List<Finding> findings = evidence(question.topics()::contains, gaps)
+        List<Finding> findings = operations(gaps)
+                .flatMap(operations -> evidence(operations, question.topics()::contains, gaps))
                 .filter(evidence -> gaps.isEmpty())
                 .map(evidence -> EffectCheck.of(
                         question, evidence, running.live().journal().entries(), recording.tick()))
@@ -120,15 +133,25 @@ final class BrokerHistory implements KafkaHistory {
         return findings;
     }
 
+    /** @param gaps receives the reason if the operations cannot be read */
+    private Optional<List<KafkaOperation>> operations(List<Finding> gaps) {
+        requireOpen();
+        try {
+            return Optional.of(recording.operations());
+        } catch (IllegalStateException lost) {
+            gaps.add(DeliveryCheck.incomplete("a part of the history is lost: " + lost.getMessage(), recording.tick()));
+            return Optional.empty();
+        }
+    }
+
     /**
-     * Reads the operations first. Otherwise a record that is acknowledged in between would look lost.
+     * Reads the logs after the operations. Otherwise a record that is acknowledged in between would look lost.
      *
      * @param gaps receives the reason for each part that cannot be read
      */
-    private Optional<Evidence> evidence(Predicate<String> topics, List<Finding> gaps) {
-        requireOpen();
+    private Optional<Evidence> evidence(List<KafkaOperation> operations, Predicate<String> topics, List<Finding> gaps) {
         try {
-            return Optional.of(evidence(operationsOrReason(), topics, gaps));
+            return Optional.of(withLogs(operations, topics, gaps));
         } catch (EngineException reason) {
             gaps.add(gap(reason));
             return Optional.empty();
@@ -139,15 +162,7 @@ final class BrokerHistory implements KafkaHistory {
         return DeliveryCheck.incomplete(String.valueOf(reason.getMessage()), recording.tick());
     }
 
-    private List<KafkaOperation> operationsOrReason() {
-        try {
-            return recording.operations();
-        } catch (IllegalStateException lost) {
-            throw new EngineException("a part of the history is lost: " + lost.getMessage(), lost);
-        }
-    }
-
-    private Evidence evidence(List<KafkaOperation> operations, Predicate<String> topics, List<Finding> gaps) {
+    private Evidence withLogs(List<KafkaOperation> operations, Predicate<String> topics, List<Finding> gaps) {
         MetadataImage image = running.image()
                 .orElseThrow(() -> new EngineException("no broker answers; start or resume one before the check"));
         List<LeaderLog> logs = new ArrayList<>();

@@ -210,7 +210,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public CheckResult check() {
         CheckResult result = new ClusterCheck(RunningTruth.of(running)).result();
-        return history.isRecording() ? FindingsResult.add(result, history.findingsOfClients()) : result;
+        return history.isRecording() ? FindingsResult.add(result, history.findingsOfCheck()) : result;
     }
 
     @Override

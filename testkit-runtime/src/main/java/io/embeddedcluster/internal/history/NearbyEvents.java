@@ -1,0 +1,30 @@
+package io.embeddedcluster.internal.history;
+
+import io.embeddedcluster.history.JournalEntry;
+import java.util.List;
+import java.util.Set;
+
+/** Selects the entries of a journal that may explain a finding: what the test did, and some kinds of events. Threading: immutable. */
+public final class NearbyEvents {
+
+    private static final int BEFORE = 6;
+    private static final int AFTER = 4;
+    private static final long MICROS_PER_MILLI = 1_000;
+
+    private final List<JournalEntry> candidates;
+
+    /** Keeps the entries of the test, the faults that have fired, and the entries of these kinds. */
+    public NearbyEvents(List<JournalEntry> journal, Set<String> kinds) {
+        candidates = journal.stream()
+                .filter(entry -> entry.isByTest() || entry.kind().equals("fault-fired") || kinds.contains(entry.kind()))
+                .toList();
+    }
+
+    /** {@return the last few entries up to this time and the first few after it, oldest first} */
+    public List<JournalEntry> around(long micros) {
+        int end = (int) candidates.stream()
+                .takeWhile(entry -> entry.clusterMillis() <= micros / MICROS_PER_MILLI)
+                .count();
+        return candidates.subList(Math.max(0, end - BEFORE), Math.min(candidates.size(), end + AFTER));
+    }
+}
