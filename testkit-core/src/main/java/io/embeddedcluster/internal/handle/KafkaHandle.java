@@ -35,7 +35,7 @@ public record KafkaHandle(Cluster cluster) implements ClusterHandle {
     }
 
     @Override
-    public Optional<History> history() {
+    public Optional<History> recordedHistory() {
         return cluster.supports(EngineCapability.HISTORY)
                 ? Optional.of(cluster.history()).filter(History::isRecording)
                 : Optional.empty();

@@ -125,7 +125,7 @@ public record KafkaClusterSpec(
                 .map(TopicView::name)
                 .filter(name -> !name.startsWith("__"))
                 .forEach(cluster::deleteTopic);
-        kafka.history().ifPresent(History::clear);
+        kafka.recordedHistory().ifPresent(History::clear);
     }
 
     private static List<String> names(SecurityProtocol... protocols) {

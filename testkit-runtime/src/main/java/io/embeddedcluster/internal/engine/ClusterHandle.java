@@ -25,7 +25,7 @@ public interface ClusterHandle extends AutoCloseable {
     Journal journal();
 
     /** {@return what the clients did; empty if the nodes do not record it} */
-    default Optional<History> history() {
+    default Optional<History> recordedHistory() {
         return Optional.empty();
     }
 

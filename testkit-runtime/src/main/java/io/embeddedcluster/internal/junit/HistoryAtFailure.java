@@ -29,7 +29,7 @@ final class HistoryAtFailure {
     /** @param sinceMicros when the test began; earlier findings belong to other tests of the cluster */
     static HistoryAtFailure of(ClusterHandle cluster, long sinceMicros) {
         Map<String, Finding> first = new LinkedHashMap<>();
-        cluster.history().map(History::findings).orElse(List.of()).stream()
+        cluster.recordedHistory().map(History::findings).orElse(List.of()).stream()
                 .filter(finding -> finding.endMicros() >= sinceMicros)
                 .forEach(finding -> first.putIfAbsent(finding.name(), finding));
         return new HistoryAtFailure(List.copyOf(first.values()));

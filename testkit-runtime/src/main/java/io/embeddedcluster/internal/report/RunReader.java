@@ -29,7 +29,7 @@ final class RunReader {
     }
 
     Run read(String title, String failure, long beginMicros) {
-        Optional<History> history = orElse("The history", cluster::history, Optional.empty());
+        Optional<History> history = orElse("The history", cluster::recordedHistory, Optional.empty());
         List<Operation> operations = orElse(
                 "The operations of the clients",
                 () -> history.map(History::operations).orElse(List.of()),

@@ -55,7 +55,7 @@ class StagedCluster implements ClusterHandle, History {
     }
 
     @Override
-    public Optional<History> history() {
+    public Optional<History> recordedHistory() {
         return Optional.of(this);
     }
 
