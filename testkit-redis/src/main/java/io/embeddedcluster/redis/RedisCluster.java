@@ -1,12 +1,14 @@
 package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -104,6 +106,16 @@ public final class RedisCluster extends EngineHandle {
     /** {@return the running replicas that copy a master at present} */
     public List<ClusterNode> replicasOf(ClusterNode master) {
         return topology().replicasOf(master.address()).stream().map(this::node).toList();
+    }
+
+    /** {@return what the clients have asked and were answered} It is off unless the test has asked for it, or calls {@link History#start()}. */
+    public History history() {
+        return engine.history();
+    }
+
+    @Override
+    public Optional<History> recordedHistory() {
+        return Optional.of(history()).filter(History::isRecording);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis;
 
 import io.embeddedcluster.internal.config.SimilarNames;
+import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import java.util.Locale;
@@ -29,6 +30,7 @@ public final class RedisClusterBuilder {
     private boolean isCluster = true;
     private int masters = 3;
     private int replicasPerMaster = 1;
+    private boolean hasHistory;
     private long seed;
 
     RedisClusterBuilder() {}
@@ -91,6 +93,16 @@ public final class RedisClusterBuilder {
         return this;
     }
 
+    /**
+     * Decides whether the servers record the {@linkplain RedisCluster#history() history} of their clients from the start.
+     *
+     * @param isRecorded false by default; then the system property {@code embeddedcluster.history=true} still switches it on
+     */
+    public RedisClusterBuilder history(boolean isRecorded) {
+        hasHistory = isRecorded;
+        return this;
+    }
+
     /** Sets the seed of all random choices. By default, each start has another one. */
     public RedisClusterBuilder seed(long seed) {
         this.seed = seed;
@@ -99,10 +111,15 @@ public final class RedisClusterBuilder {
 
     /** Starts the servers, and returns when they serve clients. */
     public RedisCluster start() {
-        return new RedisCluster(
+        boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
+        RedisCluster redis = new RedisCluster(
                 isCluster
                         ? RedisEngine.cluster(seed, masters, masters * (1 + replicasPerMaster), config)
                         : new RedisEngine(seed, replicasPerMaster, config));
+        if (isRecorded) {
+            redis.history().start();
+        }
+        return redis;
     }
 
     private static int inRange(String name, int value, int least, int most) {

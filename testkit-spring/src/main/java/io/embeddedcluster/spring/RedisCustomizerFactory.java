@@ -1,6 +1,5 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.redis.internal.junit.RedisSpec;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
 import io.embeddedcluster.redis.junit.RedisScope;
@@ -51,7 +50,7 @@ final class RedisCustomizerFactory implements ContextCustomizerFactory {
                 throw new ExtensionConfigurationException(
                         ClusterCustomizerFactory.noScope("@EmbeddedRedis on " + place, annotation.scope()));
             }
-            return RedisSpec.of(annotation, new ConfigurationParameters("embeddedredis").readFromJvm());
+            return RedisSpec.of(annotation, RedisSpec.PARAMETERS.readFromJvm());
         }
     }
 }

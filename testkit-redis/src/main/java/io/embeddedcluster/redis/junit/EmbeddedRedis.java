@@ -58,6 +58,12 @@ public @interface EmbeddedRedis {
     /** {@return configs of all servers, each as {@code key=value}, named as in {@code redis.conf}} */
     String[] config() default {};
 
+    /**
+     * {@return whether the servers record what their clients ask and are answered} Then the failure of a test begins with the writes that were
+     * lost. {@code embeddedcluster.history=true} switches this on for all tests.
+     */
+    boolean history() default false;
+
     /** {@return the seed of all random choices; 0 for a random seed} */
     long seed() default 0;
 

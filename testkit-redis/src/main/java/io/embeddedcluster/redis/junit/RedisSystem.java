@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.junit;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterOwner;
 import io.embeddedcluster.internal.junit.ClusterSystem;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.InjectedResource;
 import io.embeddedcluster.internal.junit.InjectionPoint;
 import io.embeddedcluster.internal.junit.Scope;
@@ -48,6 +49,11 @@ final class RedisSystem implements ClusterSystem<EmbeddedRedis, RedisCluster> {
     @Override
     public Class<?> handleType() {
         return RedisCluster.class;
+    }
+
+    @Override
+    public ConfigurationParameters parameters() {
+        return RedisSpec.PARAMETERS;
     }
 
     @Override

@@ -65,6 +65,11 @@ public final class EventJournal implements Journal {
         return (clusterNanos.getAsLong() - startNanos) / 1_000L;
     }
 
+    /** {@return a time of the cluster's clock on the clock of this journal} */
+    public long microsAt(long clusterMicros) {
+        return clusterMicros - startNanos / 1_000L;
+    }
+
     /** Records an event of a node or of the whole cluster. */
     public void record(String node, String kind, String detail) {
         record(node, kind, detail, false);

@@ -64,14 +64,17 @@ function buildFilters() {
     .forEach(([outcome, colorName]) => add(outcome, OUTCOME_WORDS[outcome], colorName));
 }
 
+/** Each key of Redis is a subject, and a browser needs seconds for a very long list. The search finds the others. */
+const MAX_SUBJECTS = 1000;
+
 function buildSubjects() {
   const spans = [...run.nodes, ...run.groups].flatMap(lane => lane.spans);
   const subjects = new Set();
-  [run.operations, spans].forEach(items => items.forEach(item => subjects.add(item.subject)));
+  [spans, run.operations].forEach(items => items.forEach(item => subjects.add(item.subject)));
   subjects.delete('');
   const select = byId('subject');
   select.append(new Option('everything', ''));
-  [...subjects].sort(byName).forEach(subject => select.append(new Option(subject, subject)));
+  [...subjects].slice(0, MAX_SUBJECTS).sort(byName).forEach(subject => select.append(new Option(subject, subject)));
   select.hidden = subjects.size === 0;
   select.addEventListener('change', () => filter(select.value));
 }

@@ -6,5 +6,6 @@ import io.embeddedcluster.redis.LostWrite;
  * A lost write.
  *
  * @param isBrokenPromise whether Redis keeps such a write
+ * @param millis cluster time of the write, or of the event that has lost it if this came later
  */
-record Loss(LostWrite write, boolean isBrokenPromise) {}
+record Loss(LostWrite write, boolean isBrokenPromise, long millis) {}

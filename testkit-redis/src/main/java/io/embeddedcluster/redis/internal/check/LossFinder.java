@@ -69,6 +69,11 @@ final class LossFinder {
         return owners.get(0).position().fork(write.position()).map(fork -> explain(node, write, fork));
     }
 
+    /** {@return whether a running master has the slot of a write of this node} */
+    boolean canCheck(NodeName node, AcknowledgedWrite write) {
+        return !owners(node, write).isEmpty();
+    }
+
     /** {@return the masters that can have the data of a write; the most probable one is the first} */
     private List<ServerView> owners(NodeName node, AcknowledgedWrite write) {
         Stream<ServerView> masters = servers.stream()
@@ -99,9 +104,10 @@ final class LossFinder {
 
     private Loss explain(NodeName node, AcknowledgedWrite write, Branch fork) {
         Beginning event = fork.beginning();
-        return event.reason() == Reason.PROMOTION
+        Loss loss = event.reason() == Reason.PROMOTION
                 ? explainPromotion(node, write, event)
                 : explainStart(node, write, event);
+        return new Loss(loss.write(), loss.isBrokenPromise(), Math.max(loss.millis(), event.millis()));
     }
 
     private Loss explainPromotion(NodeName node, AcknowledgedWrite write, Beginning promotion) {
@@ -145,7 +151,8 @@ final class LossFinder {
                         write.offset(),
                         cause,
                         story(node, write) + reason),
-                isBrokenPromise);
+                isBrokenPromise,
+                write.millis());
     }
 
     private static String story(NodeName node, AcknowledgedWrite write) {

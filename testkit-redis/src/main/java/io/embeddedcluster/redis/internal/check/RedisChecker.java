@@ -91,7 +91,7 @@ public final class RedisChecker {
                 .filter(Loss::isBrokenPromise)
                 .forEach(loss ->
                         anomalies.add(new Anomaly("lost-write", loss.write().story())));
-        anomalies.addAll(doubleElections());
+        anomalies.addAll(doubleElections(ledger));
         List<String> remarks = new ArrayList<>();
         remarks.add(views.size() + " running servers");
         remarks.add(writes.values().stream().mapToInt(List::size).sum() + " acknowledged writes");
@@ -124,7 +124,7 @@ public final class RedisChecker {
         }
     }
 
-    private List<Anomaly> doubleElections() {
+    static List<Anomaly> doubleElections(WriteLedger ledger) {
         List<Anomaly> anomalies = new ArrayList<>();
         Map<Long, Election> byEpoch = new TreeMap<>();
         for (Election election : ledger.elections()) {

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -21,6 +22,7 @@ import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.node.FrozenTopology;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
+import io.embeddedcluster.redis.internal.recording.RedisRecording;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
 import io.embeddedcluster.redis.internal.slots.NodeAddress;
 import java.net.InetSocketAddress;
@@ -47,6 +49,8 @@ public final class RedisEngine extends LiveEngine {
     private final boolean isCluster;
     private final WriteLedger ledger = new WriteLedger();
     private final RedisChecker checker;
+    private final RedisRecording recording;
+    private final RedisHistory history;
 
     /** @param seed of all random numbers; 0 for a random seed */
     public RedisEngine(long seed) {
@@ -67,7 +71,10 @@ public final class RedisEngine extends LiveEngine {
     private RedisEngine(LiveNodes live, int replicas, Map<String, String> parameters) {
         super(live);
         this.isCluster = false;
-        checker = new RedisChecker(ledger, new LiveServers(live, slots));
+        this.recording = new RedisRecording(live.journal()::nowMicros);
+        LiveServers servers = new LiveServers(live, slots);
+        this.checker = new RedisChecker(ledger, servers);
+        this.history = new RedisHistory(live, recording, ledger, servers);
         for (int index = 0; index <= replicas; index++) {
             Map<String, String> own = new TreeMap<>(parameters);
             if (index > 0) {
@@ -94,7 +101,10 @@ public final class RedisEngine extends LiveEngine {
     private RedisEngine(LiveNodes live, int masters, int count, Map<String, String> parameters) {
         super(live);
         this.isCluster = true;
-        checker = new RedisChecker(ledger, new LiveServers(live, slots));
+        this.recording = new RedisRecording(live.journal()::nowMicros);
+        LiveServers servers = new LiveServers(live, slots);
+        this.checker = new RedisChecker(ledger, servers);
+        this.history = new RedisHistory(live, recording, ledger, servers);
         Map<String, String> own = new TreeMap<>(parameters);
         own.put("cluster-enabled", "yes");
         for (int i = 0; i < count; i++) {
@@ -142,7 +152,8 @@ public final class RedisEngine extends LiveEngine {
                                 reason -> slots.get(index).endNow(false, reason),
                                 ledger,
                                 seat.get(),
-                                frozenTopologies.get(index)))));
+                                frozenTopologies.get(index),
+                                recording))));
         nodes.add(new SlotControl(index + 1, slots.get(index)));
     }
 
@@ -221,5 +232,17 @@ public final class RedisEngine extends LiveEngine {
      */
     public List<LostWrite> lostWrites() {
         return checker.lostWrites();
+    }
+
+    /** {@return what the clients have asked and were answered} */
+    public History history() {
+        return history;
+    }
+
+    @Override
+    protected void closeNodes() {
+        try (recording) {
+            super.closeNodes();
+        }
     }
 }

@@ -41,6 +41,16 @@ public final class NodeWrites {
         return List.copyOf(newest);
     }
 
+    /** {@return how many writes the node has acknowledged} */
+    public synchronized long count() {
+        return forgottenCount + newest.size();
+    }
+
+    /** {@return the remembered writes after an earlier {@link #count}, oldest first} */
+    public synchronized List<AcknowledgedWrite> after(long count) {
+        return newest.stream().skip(Math.max(0, count - forgottenCount)).toList();
+    }
+
     /** {@return how many older writes are no longer remembered} */
     public synchronized long forgottenCount() {
         return forgottenCount;

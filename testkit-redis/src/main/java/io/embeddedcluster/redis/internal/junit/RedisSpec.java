@@ -1,19 +1,27 @@
 package io.embeddedcluster.redis.internal.junit;
 
+import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.KeyValues;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
  * The servers that an annotation asks for. Tests with an equal spec can share them.
  *
  * @param seed of the annotation or, without one, of the configuration parameter
+ * @param hasHistory whether the annotation or the configuration parameter asks for a history
  */
-public record RedisSpec(EmbeddedRedis annotation, long seed) implements ClusterSpec<RedisCluster> {
+public record RedisSpec(EmbeddedRedis annotation, long seed, boolean hasHistory) implements ClusterSpec<RedisCluster> {
+
+    /** JUnit's configuration parameters for Redis. */
+    public static final ConfigurationParameters PARAMETERS =
+            new ConfigurationParameters("embeddedredis", () -> Set.of(HistorySetting.NAME));
 
     /**
      * Reads an annotation.
@@ -21,13 +29,15 @@ public record RedisSpec(EmbeddedRedis annotation, long seed) implements ClusterS
      * @throws ExtensionConfigurationException if a value is not allowed
      */
     public static RedisSpec of(EmbeddedRedis annotation, ClusterDefaults defaults) {
-        RedisSpec spec = new RedisSpec(annotation, annotation.seed() != 0 ? annotation.seed() : defaults.seed());
+        long seed = annotation.seed() != 0 ? annotation.seed() : defaults.seed();
         try {
+            RedisSpec spec =
+                    new RedisSpec(annotation, seed, HistorySetting.isOn(defaults.settings()) || annotation.history());
             spec.builder(); // refuses wrong values before anything starts
+            return spec;
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);
         }
-        return spec;
     }
 
     @Override
@@ -36,7 +46,8 @@ public record RedisSpec(EmbeddedRedis annotation, long seed) implements ClusterS
     }
 
     private RedisClusterBuilder builder() {
-        RedisClusterBuilder builder = RedisCluster.builder().seed(seed).appendFsync(annotation.appendFsync());
+        RedisClusterBuilder builder =
+                RedisCluster.builder().seed(seed).history(hasHistory).appendFsync(annotation.appendFsync());
         if (!annotation.cluster()) {
             builder.singleServer();
         }

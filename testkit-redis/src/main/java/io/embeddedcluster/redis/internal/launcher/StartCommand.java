@@ -41,6 +41,9 @@ final class StartCommand implements Callable<Integer> {
             description = "A config of all servers, named as in redis.conf; repeatable.")
     private Map<String, String> config = new LinkedHashMap<>();
 
+    @Option(names = "--history", description = "Record what the clients do, for the command report.")
+    private boolean history;
+
     @Mixin
     private ProgramOptions options = new ProgramOptions();
 
@@ -55,7 +58,8 @@ final class StartCommand implements Callable<Integer> {
     }
 
     private RedisClusterBuilder builder() {
-        RedisClusterBuilder builder = RedisCluster.builder().seed(options.seed());
+        RedisClusterBuilder builder =
+                RedisCluster.builder().seed(options.seed()).history(history);
         if (isSingle) {
             builder.singleServer();
         }

@@ -9,6 +9,8 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.redis.internal.command.ClientState;
+import io.embeddedcluster.redis.internal.recording.ConnectionRecorder;
+import io.embeddedcluster.redis.internal.recording.RedisRecording;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import io.embeddedcluster.redis.internal.wire.ReplyWriter;
@@ -41,7 +43,11 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private final Stream stream;
     private final ClientState client;
     private final FrozenTopology frozenTopology;
+    private final RedisRecording recording;
     private final RequestReader requests = new RequestReader();
+
+    /** Exists from the first bytes that arrive while the history is on. */
+    private @Nullable ConnectionRecorder recorder;
     /** Handles the connection if the client is another server that copies the data of this one. */
     private @Nullable StreamHandler replica;
 
@@ -55,12 +61,13 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     /** The replies that leave when the loop has served all requests that have arrived. */
     private @Nullable ReplyWriter unsent;
 
-    ClientConnection(Host host, RedisServer server, Stream stream, ClientState client, FrozenTopology frozenTopology) {
+    ClientConnection(Host host, RedisServer server, Stream stream, ClientState client, NodeSetup setup) {
         this.host = host;
         this.server = server;
         this.stream = stream;
         this.client = client;
-        this.frozenTopology = frozenTopology;
+        this.frozenTopology = setup.frozenTopology();
+        this.recording = setup.recording();
         client.connect(this, host.clock().wallMillis());
         server.add(client);
     }
@@ -90,11 +97,22 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             replica.onBytes(bytes);
             return;
         }
+        if (recording.isOn() && !stream.isInternal()) {
+            recorder().received(bytes);
+        }
         requests.add(bytes);
         serveNext();
         if (isServing && requests.waitingBytes() > MOST_WAITING_BYTES) {
             stream.reading(false);
         }
+    }
+
+    private ConnectionRecorder recorder() {
+        if (recorder == null) {
+            recorder = new ConnectionRecorder(
+                    recording, host.name().value(), client, server.commands(), requests.copy(), isServing);
+        }
+        return recorder;
     }
 
     @Override
@@ -107,7 +125,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (replica != null) {
             replica.onClosed(reason);
         }
-        server.forget(client);
+        forget();
     }
 
     /** Serves requests until none has arrived, or until one waits. The reply to a request calls this method again, and returns to the loop. */
@@ -190,6 +208,9 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private void answer(Reply reply) {
         boolean isSent = client.wantsReply() && stream.isOpen();
         server.replied(client, isSent && !(reply instanceof Reply.Failure));
+        if (recorder != null) {
+            recorder.served(reply, isSent);
+        }
         if (isSent) {
             write(reply);
         }
@@ -223,13 +244,20 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private void end() {
         flush();
         stream.close();
-        server.forget(client);
+        forget();
     }
 
     private void reset() {
         flush();
         stream.reset();
+        forget();
+    }
+
+    private void forget() {
         server.forget(client);
+        if (recorder != null) {
+            recorder.closed();
+        }
     }
 
     private void close(String reason) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
+import io.embeddedcluster.redis.internal.recording.RedisRecording;
 import io.embeddedcluster.redis.internal.replication.Directory;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.function.Function;
  * @param ledger remembers what all nodes promise to clients
  * @param seat the place of the node in its cluster; empty for a server without a cluster
  * @param frozenTopology the old replies about the cluster that a fault makes the node give
+ * @param recording gets the requests of clients and their replies, while it is on
  */
 public record NodeSetup(
         Settings settings,
@@ -23,11 +25,12 @@ public record NodeSetup(
         Function<String, ? extends Error> exit,
         WriteLedger ledger,
         Optional<ClusterPlan.Seat> seat,
-        FrozenTopology frozenTopology) {
+        FrozenTopology frozenTopology,
+        RedisRecording recording) {
 
-    /** Makes the setup of a server without a cluster. */
+    /** Makes the setup of a server without a cluster and without a history. */
     public NodeSetup(
             Settings settings, Directory directory, Function<String, ? extends Error> exit, WriteLedger ledger) {
-        this(settings, directory, exit, ledger, Optional.empty(), new FrozenTopology());
+        this(settings, directory, exit, ledger, Optional.empty(), new FrozenTopology(), new RedisRecording(() -> 0));
     }
 }

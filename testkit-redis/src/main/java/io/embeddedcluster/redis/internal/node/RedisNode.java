@@ -19,14 +19,14 @@ public final class RedisNode implements NodeProgram {
 
     private final Host host;
     private final RedisServer server;
-    private final FrozenTopology frozenTopology;
+    private final NodeSetup setup;
     private long lastClientId;
 
     /** Makes a server that does not run yet. */
     public RedisNode(Host host, NodeSetup setup) {
         this.host = host;
         this.server = new RedisServer(host, setup);
-        this.frozenTopology = setup.frozenTopology();
+        this.setup = setup;
     }
 
     @Override
@@ -38,7 +38,7 @@ public final class RedisNode implements NodeProgram {
     private StreamHandler accept(Stream stream) {
         String peer = stream.peer();
         ClientState client = new ClientState(++lastClientId, peer.substring(peer.indexOf(' ') + 1));
-        return new ClientConnection(host, server, stream, client, frozenTopology);
+        return new ClientConnection(host, server, stream, client, setup);
     }
 
     RedisServer server() {

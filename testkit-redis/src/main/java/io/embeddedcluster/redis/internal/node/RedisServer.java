@@ -366,6 +366,10 @@ final class RedisServer {
                 : clusterMember().ownerOf(slot);
     }
 
+    CommandTable commands() {
+        return commands;
+    }
+
     DataCopies copies() {
         return copies;
     }

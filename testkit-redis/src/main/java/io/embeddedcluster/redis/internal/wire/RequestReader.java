@@ -48,6 +48,16 @@ public final class RequestReader {
         this.isStrange = isStrange;
     }
 
+    /** {@return a reader that goes on at the same place, without the limits for a client that has not logged in} */
+    public RequestReader copy() {
+        RequestReader copy = new RequestReader();
+        copy.add(ByteBuffer.wrap(waiting, position, waitingBytes()));
+        copy.arguments.addAll(arguments);
+        copy.missingArguments = missingArguments;
+        copy.missingBytes = missingBytes;
+        return copy;
+    }
+
     /** {@return how many bytes wait to be read} */
     public int waitingBytes() {
         return limit - position;

@@ -1,15 +1,19 @@
 package io.embeddedcluster.redis.internal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.history.WriteLedger.Election;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +39,9 @@ class RedisCheckerTest {
         assertThat(checker.check().anomalies())
                 .containsExactly(new Anomaly(
                         "two-masters", "redis-4 and redis-5 both won 11 slots in epoch 7, the first is slot 90"));
+        assertThat(findings())
+                .extracting(Finding::name, Finding::status)
+                .containsExactly(tuple("two-masters", Finding.Status.BROKEN));
     }
 
     @Test
@@ -44,6 +51,11 @@ class RedisCheckerTest {
         elect(6, 7, 101, 200);
 
         assertThat(checker.check().anomalies()).isEmpty();
+        assertThat(findings()).isEmpty();
+    }
+
+    private List<Finding> findings() {
+        return new RedisFindings(ledger, new NoServers(), new EventJournal(() -> 0)).after(Map.of());
     }
 
     /** A cluster that does not run. */

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.redis.ReportPages;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
@@ -32,6 +34,7 @@ class RedisProgramTest {
                         System.getProperty("java.class.path"),
                         Main.class.getName(),
                         "start",
+                        "--history",
                         "--config",
                         "cluster-node-timeout=500"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -51,7 +54,7 @@ class RedisProgramTest {
     }
 
     @Test
-    void programObeysCommands() throws IOException, InterruptedException {
+    void programObeysCommands(@TempDir Path folder) throws IOException, InterruptedException {
         String nodes = out.readLine();
         assertThat(nodes).matches("redis\\.nodes=(127\\.0\\.0\\.1:\\d+,?){6}");
         assertThat(out.readLine()).startsWith("seed=");
@@ -74,6 +77,9 @@ class RedisProgramTest {
             assertThat(ask("await master 3300")).isEqualTo(replica);
             assertThat(client.get("b")).isEqualTo("1");
         }
+        Path page = folder.resolve("run.html");
+        assertThat(ask("report " + page)).isEqualTo("ok " + page);
+        assertThat(ReportPages.facts(page)).contains("reply=OK");
         assertThat(ask("master")).isEqualTo("error master (expected: master <key>)");
         assertThat(ask("quit")).isEqualTo("ok");
         assertThat(process.waitFor()).isZero();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.host.simulated.SeedRange;
+import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.redis.LossCause;
 import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.check.RedisChecker;
+import io.embeddedcluster.redis.internal.check.RedisFindings;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -57,6 +59,7 @@ class LossSimulationTest {
         servers.tell(1, "SET a 1");
         servers.world.runFor(Duration.ofSeconds(3));
         assertThat(check(servers).anomalies()).isEmpty();
+        assertThat(findings(servers)).isEmpty();
 
         servers.server(2)
                 .copies()
@@ -68,6 +71,7 @@ class LossSimulationTest {
                 .asString()
                 .startsWith("diverged-replica: redis-2 has caught up with its master redis-1 at offset ")
                 .endsWith("but has other data: it still has b");
+        assertThat(findings(servers)).containsExactly("BROKEN diverged-replica");
     }
 
     @Test
@@ -86,6 +90,7 @@ class LossSimulationTest {
                 .containsExactly(
                         "lost-write: redis-1 acknowledged SET b; redis-1 started with the data on its disk, which does"
                                 + " not contain this write, although appendfsync was always");
+        assertThat(findings(servers)).containsExactly("BROKEN lost-write");
     }
 
     @Test
@@ -103,10 +108,18 @@ class LossSimulationTest {
         assertThat(servers.data(1)).containsExactly("0 SET d 4");
         assertThat(new RedisChecker(servers.ledger, new SimulatedViews(servers)).lostWrites())
                 .isEmpty();
+        assertThat(findings(servers)).isEmpty();
     }
 
     private static CheckResult check(SimulatedServers servers) {
         return new RedisChecker(servers.ledger, new SimulatedViews(servers)).check();
+    }
+
+    private static List<String> findings(SimulatedServers servers) {
+        return new RedisFindings(servers.ledger, new SimulatedViews(servers), new EventJournal(() -> 0))
+                .after(Map.of()).stream()
+                        .map(finding -> finding.status() + " " + finding.name())
+                        .toList();
     }
 
     private static final class Run {

@@ -1,0 +1,76 @@
+package io.embeddedcluster.redis.internal.engine;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.redis.internal.check.RedisFindings;
+import io.embeddedcluster.redis.internal.check.Servers;
+import io.embeddedcluster.redis.internal.history.NodeWrites;
+import io.embeddedcluster.redis.internal.history.WriteLedger;
+import io.embeddedcluster.redis.internal.recording.RedisRecording;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The history that the servers record, and its findings. Threading: any thread but an event loop. */
+final class RedisHistory implements History {
+
+    private final LiveNodes live;
+    private final RedisRecording recording;
+    private final WriteLedger ledger;
+    private final Servers servers;
+
+    /** How many writes each node had acknowledged when the history began. */
+    private volatile Map<NodeName, Long> earlierCounts = Map.of();
+
+    RedisHistory(LiveNodes live, RedisRecording recording, WriteLedger ledger, Servers servers) {
+        this.live = live;
+        this.recording = recording;
+        this.ledger = ledger;
+        this.servers = servers;
+    }
+
+    @Override
+    public synchronized void start() {
+        requireOpen();
+        if (!recording.isOn()) {
+            forgetWrites();
+            recording.start();
+        }
+    }
+
+    @Override
+    public boolean isRecording() {
+        return recording.isOn();
+    }
+
+    @Override
+    public void clear() {
+        forgetWrites();
+        recording.clear();
+    }
+
+    private void forgetWrites() {
+        earlierCounts = ledger.writes().stream().collect(Collectors.toMap(NodeWrites::node, NodeWrites::count));
+    }
+
+    @Override
+    public List<Operation> operations() {
+        requireOpen();
+        return recording.operations();
+    }
+
+    @Override
+    public List<Finding> findings() {
+        requireOpen();
+        return recording.isOn() ? new RedisFindings(ledger, servers, live.journal()).after(earlierCounts) : List.of();
+    }
+
+    private void requireOpen() {
+        if (live.isClosed()) {
+            throw new IllegalStateException("the cluster is closed");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.embeddedcluster.redis.internal.recording;
+
+import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.history.Excerpt;
+import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Reply;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a history keeps of one request, and what its reply means. */
+final class RecordedRequest {
+
+    /** The arguments or the reply of these commands can contain a password. So can those of an unknown command, such as {@code ACL SETUSER}. */
+    private static final Set<String> SECRET = Set.of("auth", "hello", "config-get", "config-set", "migrate");
+
+    /** These commands can fail after they have changed data. */
+    private static final Set<String> FAILING_HALFWAY = Set.of("eval", "evalsha", "migrate");
+
+    /** With these errors, a command has not begun. */
+    private static final Set<String> REFUSALS = Set.of(
+            "ASK", "CLUSTERDOWN", "CROSSSLOT", "LOADING", "MASTERDOWN", "MOVED", "NOAUTH", "NOSCRIPT", "TRYAGAIN");
+
+    private final String function;
+    private final String key;
+    private final boolean isSecret;
+    private final boolean canFailHalfway;
+    private final String arguments;
+    private final long beginMicros;
+
+    RecordedRequest(List<Bytes> request, CommandTable commands, long beginMicros) {
+        Optional<CommandTable.Entry> command =
+                commands.search(request).filter(entry -> entry.spec().accepts(request.size()));
+        Optional<Bytes> firstKey =
+                command.flatMap(entry -> entry.keys().apply(request).stream().findFirst());
+        String name = command.map(entry -> entry.spec().name())
+                .orElseGet(() -> Excerpt.of(request.get(0).toBuffer()).toLowerCase(Locale.ROOT));
+        this.function = name.replace('|', '-');
+        this.key = firstKey.map(bytes -> Excerpt.of(bytes.toBuffer())).orElse("");
+        this.isSecret = command.isEmpty() || SECRET.contains(function);
+        this.canFailHalfway = command.isPresent() && FAILING_HALFWAY.contains(function);
+        this.arguments =
+                isSecret ? "" : arguments(request.subList(name.contains("|") ? 2 : 1, request.size()), firstKey);
+        this.beginMicros = beginMicros;
+    }
+
+    /** The key is the subject of the operation, so the arguments do not begin with it again. */
+    private static String arguments(List<Bytes> all, Optional<Bytes> key) {
+        List<Bytes> shown = key.isPresent() && all.get(0).equals(key.get()) ? all.subList(1, all.size()) : all;
+        return shown.isEmpty() ? "" : "arguments=" + ValueText.ofArguments(shown);
+    }
+
+    boolean isExec() {
+        return function.equals("exec");
+    }
+
+    Operation unanswered(String client, String node) {
+        return ended(client, node, "", Outcome.INFO, beginMicros);
+    }
+
+    Operation answered(String client, String node, Reply reply, long endMicros) {
+        if (reply instanceof Reply.Failure failure) {
+            String code = Excerpt.of(failure.text().split(" ", 2)[0]);
+            boolean isOpen = canFailHalfway && !REFUSALS.contains(code);
+            String error = "error=" + (isSecret ? code : ValueText.of(reply));
+            return ended(client, node, error, isOpen ? Outcome.INFO : Outcome.FAIL, endMicros);
+        }
+        if (isExec()) {
+            // The commands of the transaction have the results, and know which of them are secret.
+            return reply instanceof Reply.Many results
+                    ? ended(client, node, "results=" + results.elements().size(), Outcome.OK, endMicros)
+                    : ended(client, node, "reply=null", Outcome.FAIL, endMicros);
+        }
+        return ended(client, node, isSecret ? "" : "reply=" + ValueText.of(reply), Outcome.OK, endMicros);
+    }
+
+    Operation ended(String client, String node, String result, Outcome outcome, long endMicros) {
+        return new Operation(
+                client, node, function, key, (arguments + " " + result).strip(), outcome, beginMicros, endMicros);
+    }
+}

@@ -1,0 +1,79 @@
+package io.embeddedcluster.redis.internal.recording;
+
+import io.embeddedcluster.internal.history.Excerpt;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Numbers;
+import io.embeddedcluster.redis.internal.wire.Reply;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Writes arguments and replies as short texts, such as {@code ["coat",2,null]}. */
+final class ValueText {
+
+    /** After so many characters, a list shows only how many elements it has left. */
+    private static final int ENOUGH_CHARS = 120;
+
+    private final StringBuilder text = new StringBuilder();
+
+    private ValueText() {}
+
+    static String ofArguments(List<Bytes> arguments) {
+        ValueText out = new ValueText();
+        out.addAll(arguments, out::add);
+        return out.text.toString();
+    }
+
+    static String of(Reply reply) {
+        ValueText out = new ValueText();
+        out.add(reply);
+        return out.text.toString();
+    }
+
+    /** The package of the replies knows nothing of histories, so they have no method for this. */
+    private void add(Reply reply) {
+        if (reply instanceof Reply.Bulk bulk) {
+            add(bulk.bytes());
+        } else if (reply instanceof Reply.Status status) {
+            text.append(Excerpt.of(status.text()));
+        } else if (reply instanceof Reply.Failure failure) {
+            add(Bytes.of(failure.text()));
+        } else if (reply instanceof Reply.Verbatim verbatim) {
+            add(Bytes.of(verbatim.text()));
+        } else if (reply instanceof Reply.Whole whole) {
+            text.append(whole.number());
+        } else if (reply instanceof Reply.Real real) {
+            text.append(Numbers.text(real.number()));
+        } else if (reply instanceof Reply.Decimal decimal) {
+            text.append(Excerpt.of(decimal.text()));
+        } else if (reply instanceof Reply.OnlyThird typed) {
+            add(typed.second());
+        } else if (reply instanceof Reply.Many many) {
+            addAll(many.elements(), this::add);
+        } else if (reply instanceof Reply.Sequence sequence) {
+            addAll(sequence.replies(), this::add);
+        } else if (reply instanceof Reply.ByKey byKey) {
+            addAll(byKey.flat(), this::add);
+        } else if (reply instanceof Reply.Pairs pairs) {
+            addAll(pairs.flat(), this::add);
+        } else {
+            text.append("null");
+        }
+    }
+
+    private void add(Bytes bytes) {
+        text.append(Excerpt.quoted(bytes.toBuffer()));
+    }
+
+    private <T> void addAll(List<T> elements, Consumer<T> adding) {
+        text.append('[');
+        for (int i = 0; i < elements.size(); i++) {
+            text.append(i == 0 ? "" : ",");
+            if (text.length() >= ENOUGH_CHARS) {
+                text.append("…(").append(elements.size() - i).append(" more)");
+                break;
+            }
+            adding.accept(elements.get(i));
+        }
+        text.append(']');
+    }
+}
