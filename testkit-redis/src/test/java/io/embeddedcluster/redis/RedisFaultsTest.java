@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -54,6 +55,16 @@ class RedisFaultsTest {
             assertThat(moved.description()).contains("MOVED 3300 " + other.address());
             assertThat(moved.timesFired()).isOne();
             assertThat(detour.timesFired()).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MIGRATE", "GEORADIUS", "XREAD", "ZUNION", "SORT"})
+    void requestWithoutItsKeysGetsItsErrorWhileAFaultSelectsByKey(String command) {
+        redis.faults().on(master).command(command).key(KEY).dropResponse();
+        try (Jedis client = connect(master)) {
+            assertThatThrownBy(() -> client.sendCommand(Protocol.Command.valueOf(command)))
+                    .hasMessageStartingWith("ERR wrong number of arguments");
         }
     }
 
