@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -32,6 +33,9 @@ class SecurityTest {
 
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule";
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
+
+    /** Longer than a request may be before a login, and than the slices in which a broker encrypts. */
+    private static final String LONG_ORDER = "order 1".repeat(100_000);
 
     private static ClusterBuilder builder(SecurityProtocol protocol) {
         ClusterBuilder builder = Cluster.builder().brokers(2).topic("orders", 2).security(protocol);
@@ -59,9 +63,11 @@ class SecurityTest {
                         new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
                 KafkaConsumer<String, String> consumer =
                         new KafkaConsumer<>(reader, new StringDeserializer(), new StringDeserializer())) {
-            producer.send(new ProducerRecord<>("orders", "order 1")).get();
+            producer.send(new ProducerRecord<>("orders", LONG_ORDER)).get();
             consumer.subscribe(List.of("orders"));
-            assertThat(consumer.poll(Duration.ofSeconds(30))).hasSize(1);
+            assertThat(consumer.poll(Duration.ofSeconds(30)))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly(LONG_ORDER);
             consumer.commitSync();
         }
     }

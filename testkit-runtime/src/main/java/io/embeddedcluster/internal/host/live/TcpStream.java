@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.Packet;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream {
 
     private static final String PROGRAM = "program of the node";
+
+    /** Netty encrypts all that was written before it sends any of it. With slices, the client decrypts while the node still encrypts. */
+    private static final int TLS_SLICE_BYTES = 64 * 1024;
 
     private final LiveHost host;
     private final Channel channel;
@@ -388,7 +392,13 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
 
         @Override
         public void deliver() {
-            channel.write(Unpooled.wrappedBuffer(pieces)).addListener(written -> sent(size));
+            ByteBuf bytes = Unpooled.wrappedBuffer(pieces);
+            if (size > TLS_SLICE_BYTES && channel.pipeline().get(TlsDetector.HANDLER) != null) {
+                while (bytes.readableBytes() > TLS_SLICE_BYTES) {
+                    channel.writeAndFlush(bytes.readRetainedSlice(TLS_SLICE_BYTES));
+                }
+            }
+            channel.write(bytes).addListener(written -> sent(size));
             flushSoon();
         }
 

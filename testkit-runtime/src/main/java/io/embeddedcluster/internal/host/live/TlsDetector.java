@@ -19,6 +19,9 @@ import javax.net.ssl.SSLException;
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
 
+    /** The name of the handler that encrypts. */
+    static final String HANDLER = "tls";
+
     /** RFC 8446, section 5.1: the type of a handshake record. */
     private static final int HANDSHAKE_RECORD = 22;
 
@@ -46,8 +49,8 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
             }
             if (isTls) {
                 SslHandler tls = certificate.newHandler(policy);
-                context.pipeline().addAfter(context.name(), "tls", tls);
-                context.pipeline().addBefore("tls", "tls-handshake", new TlsHandshake(tls));
+                context.pipeline().addAfter(context.name(), HANDLER, tls);
+                context.pipeline().addBefore(HANDLER, "tls-handshake", new TlsHandshake(tls));
             }
             context.pipeline().remove(this);
         }
