@@ -42,4 +42,9 @@ public interface Servers {
 
     /** Closes all servers, as a test does. */
     void close() throws Exception;
+
+    /** Makes the servers record what their clients do from now on. */
+    default void startHistory() {
+        throw new UnsupportedOperationException("only the testkit has a history");
+    }
 }

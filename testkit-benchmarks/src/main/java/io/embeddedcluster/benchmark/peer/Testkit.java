@@ -62,6 +62,11 @@ record Testkit(Cluster cluster) implements Servers {
     }
 
     @Override
+    public void startHistory() {
+        cluster.history().start();
+    }
+
+    @Override
     public void close() {
         cluster.close();
     }

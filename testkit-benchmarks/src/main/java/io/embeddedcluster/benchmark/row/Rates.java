@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 /** How many records one client can write to all replicas in a second, and how many it can read. */
 final class Rates implements Measurement {
 
-    private static final int PARTITIONS = 3;
+    static final int PARTITIONS = 3;
 
     /** Each figure is the median of this many rounds. */
     private static final int ROUNDS = 5;
@@ -68,7 +68,7 @@ final class Rates implements Measurement {
      * A new leader may not know yet that it leads. Then a real broker refuses the first batch and accepts the next one, and later never
      * accepts the first batch (observed: 4.4).
      */
-    private static void writeFirst(KafkaProducer<byte[], byte[]> producer, String topic) throws Exception {
+    static void writeFirst(KafkaProducer<byte[], byte[]> producer, String topic) throws Exception {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             producer.send(new ProducerRecord<>(topic, partition, null, new byte[1]))
                     .get();
@@ -80,7 +80,7 @@ final class Rates implements Measurement {
         return records * (double) TimeUnit.SECONDS.toNanos(1) / median;
     }
 
-    private long produce(KafkaProducer<byte[], byte[]> producer, String topic) {
+    long produce(KafkaProducer<byte[], byte[]> producer, String topic) {
         byte[] value = new byte[recordBytes];
         long begin = System.nanoTime();
         for (int i = 0; i < records; i++) {
@@ -90,7 +90,7 @@ final class Rates implements Measurement {
         return System.nanoTime() - begin;
     }
 
-    private long consume(Servers servers, String topic) {
+    long consume(Servers servers, String topic) {
         List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();

@@ -30,6 +30,7 @@ public enum Row {
     FIRST_RECORD_TLS,
     NEXT_RECORD_TLS,
     RATES_TLS,
+    HISTORY,
     ROUND_TRIP,
     ROUND_TRIP_AMONG_1000,
     GROUP_JOIN,
@@ -58,7 +59,7 @@ public enum Row {
             case START -> true;
             // These rows would not see servers outside of the JVM.
             case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> peer != Peer.REDIS_PROCESSES && peer != Peer.REDIS_PROCESS;
-            case PROGRAM -> peer == Peer.TESTKIT;
+            case PROGRAM, HISTORY -> peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
             case FIRST_RECORD,
@@ -123,6 +124,7 @@ public enum Row {
             case FIRST_RECORD_TLS -> new FirstRecord(FirstRecord.TITLE, Transport.TLS);
             case NEXT_RECORD_TLS -> new NextRecord();
             case RATES_TLS -> new Rates(1_024, 100_000, Transport.TLS);
+            case HISTORY -> new HistoryCost();
             case ROUND_TRIP -> new RoundTrip(0);
             case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
             case GROUP_JOIN -> new GroupJoin();
