@@ -57,7 +57,7 @@ public final class DeliveryCheck {
                 evidence.grouped(OffsetRead.class, read -> new GroupPartition(read.group(), read.partition()));
         evidence.grouped(Committed.class, commit -> new GroupPartition(commit.group(), commit.partition()))
                 .forEach((key, commits) ->
-                        new OffsetChecker(evidence, commits, findings).check(reads.getOrDefault(key, List.of())));
+                        new OffsetChecker(evidence, commits, reads.getOrDefault(key, List.of()), findings).check());
     }
 
     private void owners() {

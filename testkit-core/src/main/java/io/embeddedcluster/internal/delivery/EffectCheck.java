@@ -35,7 +35,7 @@ public final class EffectCheck {
                 .forEach(effect -> effects.computeIfAbsent(effect.value(), first -> new ArrayList<>(1))
                         .add(effect));
         names = EffectNames.of(question, logs, effects.keySet());
-        records = names.records(logs);
+        records = names.records();
         deliveries = new Deliveries(evidence);
     }
 

@@ -9,7 +9,6 @@ import io.embeddedcluster.internal.operation.RecordText;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,40 +23,48 @@ final class EffectNames {
 
     private final EffectQuestion.Naming naming;
 
-    private EffectNames(EffectQuestion.Naming naming) {
+    private final Map<String, List<InputRecord>> records = new LinkedHashMap<>();
+
+    private EffectNames(EffectQuestion.Naming naming, Collection<LeaderLog> logs) {
         this.naming = naming;
+        logs.forEach(log -> forEach(
+                log,
+                (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1))
+                        .add(record)));
     }
 
     /** Without a rule of the test, the name is the value of a record. It is the key if more effects match keys than values. */
     static EffectNames of(EffectQuestion question, Collection<LeaderLog> logs, Set<String> effects) {
         if (question.naming().isPresent()) {
-            return new EffectNames((topic, partition, record) ->
-                    question.naming().get().effectOf(topic, partition, record).map(RecordText::of));
+            return new EffectNames(
+                    (topic, partition, record) -> question.naming()
+                            .get()
+                            .effectOf(topic, partition, record)
+                            .map(RecordText::of),
+                    logs);
         }
-        EffectNames values = by(StoredRecord::value);
-        int matches = values.matches(logs, effects);
-        EffectNames keys = by(StoredRecord::key);
-        return matches < effects.size() && keys.matches(logs, effects) > matches ? keys : values;
+        EffectNames values = by(StoredRecord::value, logs);
+        long matches = values.matches(effects);
+        if (matches == effects.size()) {
+            return values;
+        }
+        EffectNames keys = by(StoredRecord::key, logs);
+        return keys.matches(effects) > matches ? keys : values;
     }
 
-    private static EffectNames by(Function<StoredRecord, @Nullable ByteBuffer> part) {
-        return new EffectNames((topic, partition, record) ->
-                Optional.ofNullable(part.apply(record)).map(RecordText::of));
+    private static EffectNames by(Function<StoredRecord, @Nullable ByteBuffer> part, Collection<LeaderLog> logs) {
+        return new EffectNames(
+                (topic, partition, record) ->
+                        Optional.ofNullable(part.apply(record)).map(RecordText::of),
+                logs);
     }
 
-    private int matches(Collection<LeaderLog> logs, Set<String> effects) {
-        Set<String> unmatched = new HashSet<>(effects);
-        logs.forEach(log -> forEach(log, (name, record) -> unmatched.remove(name)));
-        return effects.size() - unmatched.size();
+    private long matches(Set<String> effects) {
+        return effects.stream().filter(records::containsKey).count();
     }
 
     /** {@return the records with each name, in the order of their logs} */
-    Map<String, List<InputRecord>> records(Collection<LeaderLog> logs) {
-        Map<String, List<InputRecord>> records = new LinkedHashMap<>();
-        logs.forEach(log -> forEach(
-                log,
-                (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1))
-                        .add(record)));
+    Map<String, List<InputRecord>> records() {
         return records;
     }
 

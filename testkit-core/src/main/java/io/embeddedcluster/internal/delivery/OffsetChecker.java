@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +21,9 @@ final class OffsetChecker {
 
     private final Evidence evidence;
     private final Findings findings;
+    private final List<OffsetRead> reads;
+
+    /** The commits of each offset that a client has read. */
     private final Map<Long, List<Committed>> byOffset;
 
     /** The acknowledged commits outside of transactions, in the order of their answers. */
@@ -28,10 +32,14 @@ final class OffsetChecker {
     /** For each commit of {@link #certain}, the commit that began last among this one and the earlier ones. */
     private final List<Committed> latestBegun = new ArrayList<>();
 
-    OffsetChecker(Evidence evidence, List<Committed> commits, Findings findings) {
+    OffsetChecker(Evidence evidence, List<Committed> commits, List<OffsetRead> reads, Findings findings) {
         this.evidence = evidence;
         this.findings = findings;
-        byOffset = commits.stream().collect(Collectors.groupingBy(Committed::offset));
+        this.reads = reads;
+        Set<Long> readOffsets = reads.stream().map(OffsetRead::offset).collect(Collectors.toSet());
+        byOffset = commits.stream()
+                .filter(commit -> readOffsets.contains(commit.offset()))
+                .collect(Collectors.groupingBy(Committed::offset));
         certain = commits.stream()
                 .filter(OffsetChecker::isCertain)
                 .sorted(Comparator.comparingLong(commit -> commit.call().endMicros()))
@@ -50,7 +58,7 @@ final class OffsetChecker {
         return commit.call().isOk() && !commit.isTransactional();
     }
 
-    void check(List<OffsetRead> reads) {
+    void check() {
         for (int i = 1; i < certain.size(); i++) {
             checkDirection(certain.get(i - 1), certain.get(i));
         }

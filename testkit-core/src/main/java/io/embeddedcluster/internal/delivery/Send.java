@@ -7,13 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** All attempts of a producer to write one batch, and the attempts whose batch is in the log. */
 final class Send {
 
     private final LeaderLog log;
     private final List<Produced> attempts = new ArrayList<>(1);
-    private final List<Produced> stored = new ArrayList<>(1);
+    private List<Produced> stored = List.of();
 
     private Send(LeaderLog log) {
         this.log = log;
@@ -22,7 +23,7 @@ final class Send {
     /** {@return the sends to a partition, in the order of their first attempts} */
     static List<Send> allOf(List<Produced> writes, LeaderLog log) {
         List<Send> sends = new ArrayList<>();
-        Map<Contents, Send> latest = new HashMap<>();
+        Map<Contents, Send> latest = new HashMap<>(2 * writes.size());
         for (Produced attempt : writes) {
             Contents contents =
                     new Contents(attempt.call().client(), attempt.batch().fingerprint());
@@ -54,8 +55,13 @@ final class Send {
 
     private void add(Produced attempt) {
         attempts.add(attempt);
-        if (log.has(attempt) && stored.stream().noneMatch(known -> known.offset() == attempt.offset())) {
-            stored.add(attempt);
+        if (!log.has(attempt)) {
+            return;
+        }
+        if (stored.isEmpty()) {
+            stored = List.of(attempt);
+        } else if (stored.stream().noneMatch(known -> known.offset() == attempt.offset())) {
+            stored = Stream.concat(stored.stream(), Stream.of(attempt)).toList();
         }
     }
 

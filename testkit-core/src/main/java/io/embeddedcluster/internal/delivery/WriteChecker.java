@@ -43,7 +43,8 @@ final class WriteChecker {
             }
         }
         List<Produced> inLog = sends.stream()
-                .flatMap(send -> send.stored().stream().limit(1))
+                .filter(send -> !send.stored().isEmpty())
+                .map(send -> send.stored().get(0))
                 .sorted(Comparator.comparingLong(Produced::offset))
                 .toList();
         checkOrderOfArrival(sends);

@@ -35,11 +35,11 @@ public record Committed(
     static Committed read(Call call, OperationReader in) {
         return new Committed(
                 call,
-                in.text(),
+                in.name(),
                 in.partition(),
                 in.number(),
                 in.producer(),
-                in.text(),
+                in.name(),
                 in.smallNumber(),
                 in.smallNumber());
     }

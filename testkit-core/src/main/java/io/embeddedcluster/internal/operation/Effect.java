@@ -11,7 +11,7 @@ import io.embeddedcluster.history.Operation;
 public record Effect(Call call, String list, String value) implements KafkaOperation {
 
     static Effect read(Call call, OperationReader in) {
-        return new Effect(call, in.text(), in.text());
+        return new Effect(call, in.name(), in.text());
     }
 
     @Override

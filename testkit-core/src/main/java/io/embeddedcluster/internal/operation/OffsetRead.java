@@ -15,7 +15,7 @@ public record OffsetRead(Call call, String group, PartitionId partition, long of
     public static final long NONE = -1;
 
     static OffsetRead read(Call call, OperationReader in) {
-        return new OffsetRead(call, in.text(), in.partition(), in.number(), in.smallNumber());
+        return new OffsetRead(call, in.name(), in.partition(), in.number(), in.smallNumber());
     }
 
     @Override

@@ -14,6 +14,7 @@ public final class OperationReader {
 
     private static final String FIELD = "operation";
 
+    private final Map<String, String> names = new HashMap<>();
     private final Map<Sender, Sender> senders = new HashMap<>();
     private final Map<PartitionId, PartitionId> partitions = new HashMap<>();
     private final Map<ProducerEpoch, ProducerEpoch> producers = new HashMap<>();
@@ -33,6 +34,11 @@ public final class OperationReader {
 
     String text() {
         return new String(in.readBytes(FIELD, true), StandardCharsets.UTF_8);
+    }
+
+    /** {@return a text that many operations have, so that they share one string} */
+    String name() {
+        return shared(names, text());
     }
 
     List<String> texts() {
@@ -60,7 +66,7 @@ public final class OperationReader {
     }
 
     Member member() {
-        return new Member(text(), text(), flag());
+        return new Member(name(), name(), flag());
     }
 
     ProducerEpoch producer() {
