@@ -101,7 +101,6 @@ class FaultCommandsTest {
     void aBugIsPlantedByItsName() {
         assertThat(answer("plant commits-aborted-transactions"))
                 .isEqualTo("ok planted bug COMMITS_ABORTED_TRANSACTIONS");
-        assertThat(answer("plant a-tree")).contains("bug: a-tree", "acknowledges-before-replication");
     }
 
     @Test

@@ -123,6 +123,7 @@ class RefusedCommandsTest {
             storm seven 1s                      => seed: seven (expected: -9223372036854775808 to 9223372036854775807)
             storm 7 0s                          => time: 0s (expected: 1ms to 365d
             storm 7 100ms                       => during: PT0.1S (expected: longer than every, PT0.5S
+            plant a-tree                        => bug: a-tree (expected: one of acknowledges-before-replication
             help kill                           => help kill (expected: help)
             quit now                            => quit now (expected: quit)
             """;
