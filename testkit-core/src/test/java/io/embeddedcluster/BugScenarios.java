@@ -230,6 +230,8 @@ final class BugScenarios {
 
     private void coordinatorDiesBeforeReplication() throws Exception {
         Admin admin = stage.admin();
+        // A new coordinator may refuse the first attempt. For the check, such a commit may still take effect later.
+        commit(admin, 0).get();
         commit(admin, 1).get();
         stage.recover();
         Broker coordinator = cluster.coordinatorOf(GROUP);
