@@ -46,7 +46,7 @@ final class BugPlanting implements BeforeEachCallback, AfterEachCallback {
         return new ExtensionConfigurationException("@PlantedBug on " + test.getRequiredTestMethod() + ": " + problem);
     }
 
-    /** If the test has passed, the report entry tells whether the test has missed the bug, or has never made it fire. */
+    /** If the test has passed, the report entry shows whether the test has missed the bug, or has never made it fire. */
     @Override
     public void afterEach(ExtensionContext test) {
         Planted planted = test.getStore(NAMESPACE).remove(Planted.class, Planted.class);

@@ -44,7 +44,7 @@ public enum BrokerBug {
     /** Consumers with {@code read_committed} get records of open transactions; shows if such a transaction is aborted. */
     SHOWS_OPEN_TRANSACTIONS("aborted-read"),
     /**
-     * The leader does not tell consumers with {@code read_committed} which transactions were aborted; shows if a transaction is aborted.
+     * The leader names no aborted transactions in its answers to consumers with {@code read_committed}; shows if a transaction is aborted.
      */
     SHOWS_ABORTED_RECORDS("aborted-read"),
     /** The leader begins to read one offset too late; shows if a consumer is several records behind, and the next batch has one record. */

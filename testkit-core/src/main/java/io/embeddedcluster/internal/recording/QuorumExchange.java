@@ -126,6 +126,6 @@ final class QuorumExchange {
         return new Result(ZkErrorCode.OK, detail, changed);
     }
 
-    /** What a reply says. */
+    /** The contents of a reply. */
     private record Result(ZkErrorCode error, String detail, List<String> changed) {}
 }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a history keeps of the request of a ZooKeeper client. It keeps nothing of logins and ACLs, because they contain passwords and their digests.
+ * The parts of a ZooKeeper request that a history keeps. The history keeps nothing of logins and ACLs, because they contain passwords and their digests.
  *
  * @param path the first znode that the request names; may be empty
  * @param steps the requests inside a multi

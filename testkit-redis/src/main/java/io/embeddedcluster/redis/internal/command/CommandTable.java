@@ -99,6 +99,11 @@ public final class CommandTable {
         return entry;
     }
 
+    /** {@return the command of a request; empty if there is none, or if the request has too many or too few arguments to find its keys} */
+    public Optional<Entry> searchComplete(List<Bytes> request) {
+        return search(request).filter(entry -> entry.spec.accepts(request.size()));
+    }
+
     /** {@return the command or subcommand that a request names} */
     public Optional<Entry> search(List<Bytes> request) {
         Entry known = bySpelling.get(request.get(0));

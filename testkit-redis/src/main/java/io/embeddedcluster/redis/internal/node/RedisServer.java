@@ -384,8 +384,7 @@ final class RedisServer {
 
     /** {@return the keys of a request, for rules that select requests by them} */
     List<RequestSubject> subjects(List<Bytes> request) {
-        return commands.search(request).stream()
-                .filter(entry -> entry.spec().accepts(request.size()))
+        return commands.searchComplete(request).stream()
                 .flatMap(entry -> entry.keys().apply(request).stream())
                 .map(key -> new RequestSubject("key", key.text()))
                 .toList();

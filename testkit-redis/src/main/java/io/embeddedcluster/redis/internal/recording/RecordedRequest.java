@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a history keeps of one request, and what its reply means. */
+/** Keeps the parts of one request that a history shows, and gives its reply an outcome. */
 final class RecordedRequest {
 
     /** The arguments or the reply of these commands can contain a password. So can those of an unknown command, such as {@code ACL SETUSER}. */
@@ -32,8 +32,7 @@ final class RecordedRequest {
     private final long beginMicros;
 
     RecordedRequest(List<Bytes> request, CommandTable commands, long beginMicros) {
-        Optional<CommandTable.Entry> command =
-                commands.search(request).filter(entry -> entry.spec().accepts(request.size()));
+        Optional<CommandTable.Entry> command = commands.searchComplete(request);
         Optional<Bytes> firstKey =
                 command.flatMap(entry -> entry.keys().apply(request).stream().findFirst());
         String name = command.map(entry -> entry.spec().name())
