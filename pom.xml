@@ -20,7 +20,7 @@
 
   <!-- The profiles "checked" and "all" add the others. -->
   <modules>
-    <module>testkit-codegen</module>
+    <module>build-support/testkit-codegen</module>
     <module>testkit-runtime</module>
     <module>testkit-core</module>
   </modules>
@@ -372,7 +372,7 @@
               <configuration>
                 <target>
                   <java classname="io.embeddedcluster.codegen.ProgramJar" fork="true" failonerror="true">
-                    <classpath location="${project.basedir}/../testkit-codegen/target/classes"/>
+                    <classpath location="${project.basedir}/../build-support/testkit-codegen/target/classes"/>
                     <arg file="${project.basedir}/../testkit-runtime/src/standalone/start.sh"/>
                     <arg file="${project.build.directory}/${standalone.jar}"/>
                   </java>
@@ -399,7 +399,7 @@
                 <includeProjectDependencies>false</includeProjectDependencies>
                 <includePluginDependencies>true</includePluginDependencies>
                 <additionalClasspathElements>
-                  <element>${project.basedir}/../testkit-codegen/target/classes</element>
+                  <element>${project.basedir}/../build-support/testkit-codegen/target/classes</element>
                 </additionalClasspathElements>
                 <arguments>
                   <argument>${project.build.outputDirectory}</argument>
@@ -663,20 +663,20 @@
       <!-- What only CI needs: real servers beside ours, other frameworks, the benchmark. -->
       <id>all</id>
       <modules>
-        <module>testkit-frameworks</module>
-        <module>testkit-frameworks-micronaut</module>
-        <module>testkit-real-kafka</module>
-        <module>testkit-real-kraft</module>
-        <module>testkit-parity</module>
-        <module>testkit-benchmarks</module>
-        <module>testkit-apache-tests</module>
+        <module>verification/testkit-frameworks</module>
+        <module>verification/testkit-frameworks-micronaut</module>
+        <module>verification/testkit-real-kafka</module>
+        <module>verification/testkit-real-kraft</module>
+        <module>verification/testkit-parity</module>
+        <module>verification/testkit-benchmarks</module>
+        <module>verification/testkit-apache-tests</module>
       </modules>
     </profile>
     <profile>
       <!-- The class paths of those that testkit-benchmarks measures. -->
       <id>benchmark</id>
       <modules>
-        <module>testkit-benchmarks/peers</module>
+        <module>verification/testkit-benchmarks/peers</module>
       </modules>
     </profile>
     <profile>

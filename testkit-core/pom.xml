@@ -182,7 +182,7 @@
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <additionalClasspathElements>
-                <element>${project.basedir}/../testkit-codegen/target/classes</element>
+                <element>${project.basedir}/../build-support/testkit-codegen/target/classes</element>
               </additionalClasspathElements>
               <arguments>
                 <argument>${project.basedir}/src/codegen/kafka-messages.txt</argument>
