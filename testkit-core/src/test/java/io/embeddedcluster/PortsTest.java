@@ -2,9 +2,13 @@ package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.embeddedcluster.internal.host.live.PortReservation;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -19,9 +23,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node keeps its port from the start of its cluster to the end, and listens while it runs. */
+@Tag("portable")
 class PortsTest {
 
     private static final int ROUNDS = 10;
@@ -79,7 +85,46 @@ class PortsTest {
     }
 
     @Test
+    void stoppedNodeRefusesClientsAndNoOtherClusterTakesItsPort() throws IOException {
+        try (Cluster cluster = Cluster.builder().brokers(0).quorum(1).start()) {
+            QuorumNode node = cluster.quorumNode(1);
+            node.kill();
+
+            assertThatThrownBy(() -> connectTo(node)).isInstanceOf(ConnectException.class);
+            assertThatThrownBy(Cluster.builder()
+                            .brokers(0)
+                            .quorumPortBase(address(node).getPort() - 1)::start)
+                    .hasMessageContaining("quorum-1 cannot take " + node.address());
+
+            node.start();
+            connectTo(node);
+        }
+    }
+
+    @Test
+    void nodeSaysThatAnotherProgramHasTakenItsPortAndStartsWhenThePortIsFreeAgain() throws IOException {
+        assumeTrue(PortReservation.isPortable(), "on this system, no other program can take the port");
+        try (Cluster cluster = Cluster.builder().brokers(0).quorum(1).start()) {
+            QuorumNode node = cluster.quorumNode(1);
+            node.kill();
+
+            try (ServerSocket other = new ServerSocket()) {
+                other.bind(address(node));
+                assertThatThrownBy(node::start)
+                        .isInstanceOf(TestkitException.class)
+                        .hasMessageContainingAll(
+                                "quorum-1 cannot listen on " + node.address(), "another program has taken the port");
+                assertThat(node.isRunning()).isFalse();
+            }
+
+            node.start();
+            connectTo(node);
+        }
+    }
+
+    @Test
     void thePortOfAStoppedNodeStaysReserved() throws IOException {
+        assumeFalse(PortReservation.isPortable(), "this system cannot keep other programs from the port");
         try (Cluster cluster = Cluster.builder().brokers(0).quorum(1).start();
                 ServerSocket other = new ServerSocket()) {
             QuorumNode node = cluster.quorumNode(1);

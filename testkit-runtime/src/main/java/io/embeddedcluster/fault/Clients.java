@@ -34,8 +34,8 @@ public interface Clients extends FaultTarget {
     Fault refusedBy(FaultTarget node);
 
     /**
-     * Ignores new connections of clients to a node, so that each client waits until its own connection timeout. Otherwise as
-     * {@link #refusedBy}.
+     * Ignores new connections of clients to a node, so that each client waits until its own timeout. On Linux, the connection does not
+     * open. On Windows and macOS, the connection opens and gets no answer. Otherwise as {@link #refusedBy}.
      */
     Fault ignoredBy(FaultTarget node);
 }

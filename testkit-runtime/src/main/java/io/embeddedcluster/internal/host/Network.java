@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.host;
 
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -16,12 +15,11 @@ public interface Network {
     void listen(StreamAcceptor acceptor);
 
     /**
-     * Accepts streams at another address as well. They come from a program outside the cluster that belongs to this node. Faults on the
-     * links of clients do not affect them.
+     * Accepts the streams of a program outside of this JVM that belongs to this node. Faults on the links of clients do not affect them.
      *
-     * @throws UncheckedIOException if the address cannot be opened
+     * @param programPort a port that the cluster has opened for the programs of its nodes
      */
-    void listen(String address, int port, StreamAcceptor acceptor);
+    void listen(int programPort, StreamAcceptor acceptor);
 
     /** Opens a stream to another node of the cluster. Never throws if that fails: the handler receives the result. */
     Stream connect(NodeName target, StreamHandler handler);

@@ -25,7 +25,7 @@ public final class ContainerProvider implements EngineProvider {
 
     @Override
     public Set<Capability> capabilities() {
-        return RealKafkaEngine.CAPABILITIES;
+        return RealKafkaEngine.capabilitiesOnThisMachine();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
@@ -18,24 +19,24 @@ final class EngineDoor {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final Host host;
-    private final ServerAddress address;
+    private final ServerAddress.Ports ports;
     private final ControllerNews news;
     private final List<JoinedStreams> connections = new ArrayList<>();
 
-    EngineDoor(Host host, ServerAddress address, ControllerNews news) {
+    EngineDoor(Host host, ServerAddress.Ports ports, ControllerNews news) {
         this.host = host;
-        this.address = address;
+        this.ports = ports;
         this.news = news;
     }
 
     void open() {
-        host.network().listen(address.engineDoor(), ServerAddress.ENGINE_PORT, this::accept);
+        host.network().listen(ports.advertised(), this::accept);
         check();
     }
 
     private StreamHandler accept(Stream stream) {
         JoinedStreams connection = JoinedStreams.join(
-                stream, handler -> host.network().connect(address.process(), ServerAddress.ENGINE_PORT, handler));
+                stream, handler -> host.network().connect(LiveNodes.ADDRESS, ports.process(), handler));
         connections.add(connection);
         endIfOutdated();
         return connection;

@@ -31,10 +31,11 @@ record KafkaImage(String name) implements KafkaCode {
     /**
      * Downloads the image if this machine does not have it.
      *
-     * @throws EngineUnavailableException if there is no Docker engine
+     * @throws EngineUnavailableException if this is not Linux, or if there is no Docker engine
      * @throws IllegalArgumentException if there is no such image
      */
     static KafkaImage find(String name) {
+        requireLinux(System.getProperty("os.name"));
         Result engine = docker(ANSWER_LIMIT, "version", "--format", "{{.Server.Version}}");
         if (!engine.isSuccess()) {
             throw new EngineUnavailableException("there is no Docker engine: " + engine.output());
@@ -50,17 +51,27 @@ record KafkaImage(String name) implements KafkaCode {
         return new KafkaImage(name);
     }
 
+    /** On other systems, Docker runs in a virtual machine, which has its own network and its own process ids. */
+    static void requireLinux(String operatingSystem) {
+        if (!operatingSystem.equals("Linux")) {
+            throw new EngineUnavailableException("the engine containers does not run on " + operatingSystem
+                    + ", because its containers share the network and the processes of the test"
+                    + " (expected: Linux, or the engine kafka)");
+        }
+    }
+
     @Override
-    public List<String> shell(Path folder) {
+    public List<String> java(Path folder) {
         return List.of(
                 "docker",
                 "run",
                 "--rm",
+                "--interactive",
                 "--network=host",
                 "--pid=host",
                 "--user=" + attribute(folder, "unix:uid") + ":" + attribute(folder, "unix:gid"),
                 "--mount=type=bind,source=" + folder + ",target=" + folder,
-                "--entrypoint=sh",
+                "--entrypoint=java",
                 name);
     }
 
@@ -73,12 +84,7 @@ record KafkaImage(String name) implements KafkaCode {
     }
 
     @Override
-    public String java() {
-        return "java";
-    }
-
-    @Override
-    public String classPath() {
+    public String classPath(Path folder) {
         return "/opt/kafka/libs/*";
     }
 

@@ -1,6 +1,9 @@
 package io.embeddedcluster.internal.engine.real;
 
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * The main class of the child processes. It prepares the empty disk of a KRaft server, and then starts Kafka, so that a server needs one JVM
@@ -9,23 +12,46 @@ import java.io.PrintStream;
  * <p>This is the only class of the testkit in these processes. It calls Kafka by reflection, because the testkit has no Kafka server on its
  * own class path. It must have no lambda, because the build makes a class of each lambda.
  */
-public final class KafkaMain {
+public final class KafkaMain extends Thread {
 
-    private KafkaMain() {}
+    private KafkaMain() {
+        setDaemon(true);
+    }
 
     /**
      * Starts a server, and returns when the server has ended.
      *
-     * @param arguments the file with the configs of the server, and the cluster id if the server is part of a KRaft cluster
+     * @param arguments the file for the process id, the file with the configs of the server, and the cluster id if the server is part of a
+     *     KRaft cluster
      */
-    public static void main(String[] arguments) throws ReflectiveOperationException {
-        String configs = arguments[0];
-        if (arguments.length > 1) {
-            format(configs, arguments[1]);
+    public static void main(String[] arguments) throws ReflectiveOperationException, IOException {
+        Files.writeString(
+                Path.of(arguments[0]),
+                Long.toString(ProcessHandle.current().pid()).concat("\n"));
+        new KafkaMain().start();
+        String configs = arguments[1];
+        if (arguments.length > 2) {
+            format(configs, arguments[2]);
         } else {
             requireZooKeeperMode();
         }
         Class.forName("kafka.Kafka").getMethod("main", String[].class).invoke(null, (Object) new String[] {configs});
+    }
+
+    /**
+     * Waits for an order on the standard input, because Windows has no SIGTERM. Any byte stops the server in order, with Kafka's own
+     * shutdown hook. The end of the input means that the JVM of the test has died.
+     */
+    @Override
+    public void run() {
+        try {
+            if (System.in.read() >= 0) {
+                System.exit(0);
+            }
+        } catch (IOException inputIsBroken) {
+            // The JVM of the test is gone.
+        }
+        Runtime.getRuntime().halt(1);
     }
 
     private static void requireZooKeeperMode() {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** The engine that runs Apache Kafka in child processes. Threading: any thread but an event loop. */
 final class RealKafkaEngine extends AdminEngine {
 
-    static final Set<Capability> CAPABILITIES = Set.of(
+    private static final Set<Capability> ALL_CAPABILITIES = Set.of(
             NodeCapability.KILL,
             NodeCapability.SHUTDOWN,
             NodeCapability.RESTART,
@@ -38,13 +38,8 @@ final class RealKafkaEngine extends AdminEngine {
             KafkaCapability.TRANSACTIONS,
             KafkaCapability.QUORUM_ROLES);
 
-    /** The quorum is not part of this cluster, but clients can connect to it. */
-    private static final Set<Capability> CAPABILITIES_ON_ZOOKEEPER = Stream.concat(
-                    CAPABILITIES.stream().filter(capability -> capability != KafkaCapability.QUORUM_ROLES),
-                    Stream.of(KafkaCapability.ZOOKEEPER))
-            .collect(Collectors.toUnmodifiableSet());
-
     private final String name;
+    private final Set<Capability> capabilities;
     private final String outsideQuorum;
     private final ServerProcesses servers;
     private final List<NodeControl> brokers = new ArrayList<>();
@@ -57,11 +52,25 @@ final class RealKafkaEngine extends AdminEngine {
                 new BrokerAdmin(Map.of("bootstrap.servers", servers.engineAddresses()), false),
                 new FileReplicas(servers));
         this.name = name;
+        this.capabilities = plan.isQuorumOutside() ? capabilitiesOnZooKeeper() : capabilitiesOnThisMachine();
         this.outsideQuorum = plan.quorumConnectString();
         this.servers = servers;
         this.controllers = new Controllers(admin());
         servers.brokers().forEach(slot -> brokers.add(new SlotControl(plan.firstBrokerId() + brokers.size(), slot)));
         servers.controllers().forEach(slot -> quorum.add(new ControllerControl(quorum.size() + 1, slot, controllers)));
+    }
+
+    static Set<Capability> capabilitiesOnThisMachine() {
+        return ALL_CAPABILITIES.stream()
+                .filter(capability -> capability != NodeCapability.PAUSE || PauseSignals.areAvailable())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The quorum is not part of this cluster, but clients can connect to it. */
+    private static Set<Capability> capabilitiesOnZooKeeper() {
+        return capabilitiesOnThisMachine().stream()
+                .map(capability -> capability == KafkaCapability.QUORUM_ROLES ? KafkaCapability.ZOOKEEPER : capability)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -100,7 +109,7 @@ final class RealKafkaEngine extends AdminEngine {
 
     @Override
     public Set<Capability> capabilities() {
-        return isQuorumOutside() ? CAPABILITIES_ON_ZOOKEEPER : CAPABILITIES;
+        return capabilities;
     }
 
     @Override

@@ -20,7 +20,7 @@ public final class RealKafkaProvider implements EngineProvider {
 
     @Override
     public Set<Capability> capabilities() {
-        return RealKafkaEngine.CAPABILITIES;
+        return RealKafkaEngine.capabilitiesOnThisMachine();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.real;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.OutsideEnsemble;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.real.ServerAddress.Ports;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /** The configs of each server process. */
@@ -65,7 +67,7 @@ final class ServerConfigs {
                 : "";
     }
 
-    /** A server process only knows the names in its hosts file, which are those of the brokers and controllers. */
+    /** Resolves the name here, so that an unknown host is refused before a process starts. */
     private static String resolved(ZkServerAddress.Tcp server) {
         try {
             InetAddress address = InetAddress.getByName(server.host());
@@ -98,18 +100,22 @@ final class ServerConfigs {
         configs.putAll(common(server));
         configs.putAll(
                 plan.isQuorumOutside() ? onZooKeeper(server) : inKraftCluster(server.id(), "broker", controllers));
-        String process = server.address().process();
-        configs.put(
-                "listeners",
-                "CLIENTS://" + process + ":" + ServerAddress.CLIENT_PORT + "," + PEERS + "://" + process + ":"
-                        + ServerAddress.PEER_PORT + ",ENGINE://" + process + ":" + ServerAddress.ENGINE_PORT);
-        configs.put(
-                "advertised.listeners",
-                "CLIENTS://" + LiveNodes.ADDRESS + ":" + server.address().port() + "," + PEERS + "://"
-                        + server.name() + ":" + ServerAddress.PEER_PORT + ",ENGINE://"
-                        + server.address().engineDoor() + ":" + ServerAddress.ENGINE_PORT);
+        configs.put("listeners", listeners(server.address(), Ports::process));
+        configs.put("advertised.listeners", listeners(server.address(), Ports::advertised));
         configs.put("inter.broker.listener.name", PEERS);
         return configs;
+    }
+
+    private static String listeners(ServerAddress address, ToIntFunction<Ports> port) {
+        return String.join(
+                ",",
+                listener("CLIENTS", port.applyAsInt(address.clients())),
+                listener(PEERS, port.applyAsInt(address.peers())),
+                listener("ENGINE", port.applyAsInt(address.engine())));
+    }
+
+    private static String listener(String name, int port) {
+        return name + "://" + LiveNodes.ADDRESS + ":" + port;
     }
 
     /** A controller also decides by configs of brokers, for example by the defaults of new topics. */
@@ -117,8 +123,11 @@ final class ServerConfigs {
         Map<String, String> configs = configured(server.id());
         configs.putAll(common(server));
         configs.putAll(inKraftCluster(controllerId(server.id()), "controller", controllers));
-        configs.put("listeners", "CONTROLLERS://" + server.address().process() + ":" + ServerAddress.PEER_PORT);
-        configs.put("advertised.listeners", "CONTROLLERS://" + server.name() + ":" + ServerAddress.PEER_PORT);
+        configs.put(
+                "listeners", listener("CONTROLLERS", server.address().peers().process()));
+        configs.put(
+                "advertised.listeners",
+                listener("CONTROLLERS", server.address().peers().advertised()));
         configs.put("controller.quorum.election.timeout.ms", "500");
         configs.put("controller.quorum.fetch.timeout.ms", "1000");
         return configs;
@@ -163,7 +172,8 @@ final class ServerConfigs {
                 "CONTROLLERS",
                 "controller.quorum.voters",
                 controllers.stream()
-                        .map(each -> controllerId(each.id()) + "@" + each.name() + ":" + ServerAddress.PEER_PORT)
+                        .map(each -> controllerId(each.id()) + "@" + LiveNodes.ADDRESS + ":"
+                                + each.address().peers().advertised())
                         .collect(Collectors.joining(",")));
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.engine.real.ServerConfigs.Server;
 import io.embeddedcluster.internal.host.Host;
@@ -8,7 +9,7 @@ import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class ServerNode implements NodeProgram {
     private final Host host;
     private final ServerProcess process;
     private final Server server;
-    private final Map<Server, String> peers;
+    private final List<Server> peers;
     private final ControllerNews news;
     private final RelayedExchanges exchanges;
     private final Consumer<String> whenDead;
@@ -36,7 +37,7 @@ final class ServerNode implements NodeProgram {
     /**
      * Makes the node.
      *
-     * @param peers the hosts at which the process finds the other servers
+     * @param peers the other servers
      * @param news of this cluster
      * @param exchanges observes what passes between clients and the process
      * @param whenDead receives the reason if the process ends without an order
@@ -45,7 +46,7 @@ final class ServerNode implements NodeProgram {
             Host host,
             ServerProcess process,
             Server server,
-            Map<Server, String> peers,
+            List<Server> peers,
             ControllerNews news,
             RelayedExchanges exchanges,
             Consumer<String> whenDead) {
@@ -60,16 +61,15 @@ final class ServerNode implements NodeProgram {
 
     @Override
     public void start() {
-        peers.forEach((peer, door) -> host.network()
+        peers.forEach(peer -> host.network()
                 .listen(
-                        door,
-                        ServerAddress.PEER_PORT,
+                        peer.address().peers().advertised(),
                         own -> JoinedStreams.join(
                                 own,
                                 handler -> host.network().connect(new NodeName(peer.name()), handler),
                                 peer.isController() ? () -> news.arrived(host) : () -> {})));
         if (!server.isController()) {
-            new EngineDoor(host, server.address(), news).open();
+            new EngineDoor(host, server.address().engine(), news).open();
         }
         process.start(whenDead);
         probe();
@@ -78,11 +78,8 @@ final class ServerNode implements NodeProgram {
     /** Accepts connections as soon as the process does. Until then, clients and other servers are refused or wait. */
     private void probe() {
         Probe probe = new Probe();
-        probe.stream = host.network().connect(server.address().process(), clientPort(), probe);
-    }
-
-    private int clientPort() {
-        return server.isController() ? ServerAddress.PEER_PORT : ServerAddress.CLIENT_PORT;
+        probe.stream = host.network()
+                .connect(LiveNodes.ADDRESS, server.address().clients().process(), probe);
     }
 
     boolean isReady() {
@@ -90,11 +87,11 @@ final class ServerNode implements NodeProgram {
     }
 
     private StreamHandler accept(Stream stream) {
-        Function<StreamHandler, Stream> connect = handler -> host.network()
-                .connect(
-                        server.address().process(),
-                        stream.isInternal() ? ServerAddress.PEER_PORT : clientPort(),
-                        handler);
+        ServerAddress.Ports ports = stream.isInternal()
+                ? server.address().peers()
+                : server.address().clients();
+        Function<StreamHandler, Stream> connect =
+                handler -> host.network().connect(LiveNodes.ADDRESS, ports.process(), handler);
         return stream.isInternal()
                 ? JoinedStreams.join(stream, connect)
                 : new RelayedClient(host, exchanges, stream, connect);

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerProcess {
 
-    /** Writes its own process id into the file $0, and becomes the server. If the folder is gone, nothing starts. */
-    private static final String START = "echo $$ > \"$0\" && exec \"$@\"";
-
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
     private static final int SHOWN_LINES = 30;
 
     private final ChildProcesses processes;
     private final String name;
-    private final List<String> shell;
     private final List<String> command;
     private final Path output;
     private @Nullable Process process;
@@ -39,13 +35,11 @@ final class ServerProcess {
     /**
      * Makes a process that does not run yet.
      *
-     * @param shell starts the program. The shell can be in a container that shows the process ids of this machine
-     * @param command the program with its arguments
+     * @param command runs {@link KafkaMain}, perhaps in a container that shows the process ids of this machine
      */
-    ServerProcess(ChildProcesses processes, String name, List<String> shell, List<String> command) {
+    ServerProcess(ChildProcesses processes, String name, List<String> command) {
         this.processes = processes;
         this.name = name;
-        this.shell = List.copyOf(shell);
         this.command = List.copyOf(command);
         this.output = processes.folder().resolve(name + ".log");
     }
@@ -57,12 +51,9 @@ final class ServerProcess {
      */
     void start(Consumer<String> whenDead) {
         processes.execute(() -> {
-            List<String> line = new ArrayList<>(shell);
-            line.addAll(List.of("-c", START, processes.pidFile(name).toString()));
-            line.addAll(command);
             try {
                 Files.deleteIfExists(processes.pidFile(name));
-                Process started = new ProcessBuilder(line)
+                Process started = new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(Redirect.appendTo(output.toFile()))
                         .start();
@@ -96,7 +87,7 @@ final class ServerProcess {
         processes.execute(() -> {
             Process present = process;
             if (present != null) {
-                send("KILL", present);
+                server(present).ifPresent(ProcessHandle::destroyForcibly);
                 forget();
                 present.onExit().join();
             }
@@ -111,9 +102,18 @@ final class ServerProcess {
                 whenStopped.run();
             } else {
                 whenEnded = reason -> whenStopped.run();
-                send("TERM", present);
+                askToStop(present);
             }
         });
+    }
+
+    private static void askToStop(Process present) {
+        try {
+            present.getOutputStream().write('\n');
+            present.getOutputStream().flush();
+        } catch (IOException hasEnded) {
+            // The end of the process runs the callback.
+        }
     }
 
     /** Freezes the process. */
@@ -130,13 +130,15 @@ final class ServerProcess {
         processes.execute(() -> {
             Process present = process;
             if (present != null) {
-                send(signal, present);
+                server(present)
+                        .filter(server -> !PauseSignals.send(signal, server.pid()) && server.isAlive())
+                        .ifPresent(server -> whenEnded.accept("the process of " + name + " did not get " + signal));
             }
         });
     }
 
-    /** Sends a signal to the server. It is not the process that Java knows, if that process has started a container. */
-    private void send(String signal, Process present) {
+    /** {@return the server, unless it has ended; it is not the process that Java knows, if this process has started a container} */
+    private Optional<ProcessHandle> server(Process present) {
         Path file = processes.pidFile(name);
         boolean hasStarted = Polling.await(
                 name + " has written its process id",
@@ -144,9 +146,10 @@ final class ServerProcess {
                 () -> !present.isAlive() || read(file).endsWith("\n"));
         if (!hasStarted) {
             present.destroyForcibly();
-        } else if (present.isAlive()) {
-            processes.signal(signal, Long.parseLong(read(file).strip()));
         }
+        return hasStarted && present.isAlive()
+                ? ProcessHandle.of(Long.parseLong(read(file).strip()))
+                : Optional.empty();
     }
 
     private static String read(Path file) {
@@ -160,8 +163,9 @@ final class ServerProcess {
     /** {@return the last lines that the process has written} */
     String lastLines() {
         try {
-            List<String> lines =
-                    Files.readString(output, StandardCharsets.UTF_8).lines().toList();
+            List<String> lines = new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
         } catch (IOException e) {
             return "(no output: " + e.getMessage() + ")";

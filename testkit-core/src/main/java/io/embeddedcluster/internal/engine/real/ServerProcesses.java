@@ -6,27 +6,23 @@ import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.engine.real.ServerAddress.Ports;
 import io.embeddedcluster.internal.engine.real.ServerConfigs.Server;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.live.PortReservation;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.observer.NodeObserver;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,6 +51,8 @@ final class ServerProcesses implements AutoCloseable {
     private final ControllerNews news = new ControllerNews();
     private final List<NodeSlot<ServerNode>> brokers = new CopyOnWriteArrayList<>();
     private final List<NodeSlot<ServerNode>> controllers = new CopyOnWriteArrayList<>();
+    private final List<Server> servers = new CopyOnWriteArrayList<>();
+    private final List<PortReservation> processPorts = new ArrayList<>();
     private final Map<String, ServerProcess> processes = new ConcurrentHashMap<>();
 
     private ServerProcesses(ClusterPlan plan, KafkaCode code, long seed) {
@@ -89,15 +87,23 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     private void boot() {
-        plan.brokerIds().forEach(id -> brokers.add(slot("broker-" + id, plan.brokerPortBase(), id)));
+        Map<Integer, NodeName> nodes = new TreeMap<>();
+        plan.brokerIds().forEach(id -> nodes.put(id, NodeName.of("broker", id)));
         for (int id = 1; id <= plan.quorum(); id++) {
-            controllers.add(slot("quorum-" + id, plan.quorumPortBase(), id));
+            nodes.put(ServerConfigs.controllerId(id), NodeName.of("quorum", id));
         }
-        writeFiles();
+        PeerConnections peers = new PeerConnections(nodes);
+        plan.brokerIds().forEach(id -> addBroker(id, peers));
+        for (int id = 1; id <= plan.quorum(); id++) {
+            addController(id, peers);
+        }
+        prepareProcesses();
         slots().forEach(NodeSlot::start);
         boolean areReady = live.await("all servers accept connections", START_LIMIT, () -> {
             slots().filter(slot -> !slot.isRunning()).findFirst().ifPresent(slot -> {
-                throw new EngineException(slot.name() + " did not start; its last lines:\n" + lastLines(slot));
+                throw new EngineException(
+                        code.suspectedFlaw().map(flaw -> flaw + ".\n").orElse("") + slot.name()
+                                + " did not start; its last lines:\n" + lastLines(slot));
             });
             return slots().allMatch(ServerProcesses::isReady);
         });
@@ -110,8 +116,11 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     private String lastLines(NodeSlot<?> slot) {
-        ServerProcess process = processes.get(slot.name().value());
-        return process == null ? "" : process.lastLines();
+        return process(slot.name()).lastLines();
+    }
+
+    private ServerProcess process(NodeName node) {
+        return Objects.requireNonNull(processes.get(node.value()));
     }
 
     private static boolean isReady(NodeSlot<ServerNode> slot) {
@@ -123,29 +132,54 @@ final class ServerProcesses implements AutoCloseable {
         return Stream.concat(brokers.stream(), controllers.stream());
     }
 
-    private NodeSlot<ServerNode> slot(String name, int portBase, int id) {
-        return live.add(new NodeName(name), portBase == 0 ? 0 : portBase + id, NO_DISK, this::node);
+    private void addBroker(int id, PeerConnections peers) {
+        NodeName name = NodeName.of("broker", id);
+        NodeSlot<ServerNode> slot = slot(name, plan.brokerPortBase(), id);
+        brokers.add(slot);
+        ServerAddress address = new ServerAddress(
+                ports(name, slot.address().getPort()),
+                ports(name, live.openProgramPort(peers)),
+                ports(name, live.openProgramPort(firstBytes -> Optional.of(name))));
+        servers.add(new Server(name.value(), id, false, address, disk(name.value())));
+    }
+
+    private void addController(int id, PeerConnections peers) {
+        NodeName name = NodeName.of("quorum", id);
+        controllers.add(slot(name, plan.quorumPortBase(), id));
+        Ports only = ports(name, live.openProgramPort(peers));
+        servers.add(new Server(name.value(), id, true, new ServerAddress(only, only, only), disk(name.value())));
+    }
+
+    private NodeSlot<ServerNode> slot(NodeName name, int portBase, int id) {
+        return live.add(name, portBase == 0 ? 0 : portBase + id, NO_DISK, this::node);
+    }
+
+    private Ports ports(NodeName name, int advertised) {
+        PortReservation ofProcess = PortReservation.forProcess(name.value());
+        processPorts.add(ofProcess);
+        return new Ports(advertised, ofProcess.address().getPort());
+    }
+
+    private void prepareProcesses() {
+        ServerFiles files = new ServerFiles(children, code);
+        List<Server> voters = servers.stream().filter(Server::isController).toList();
+        Optional<String> kraftId = plan.isQuorumOutside() ? Optional.empty() : Optional.of(clusterId);
+        for (Server server : servers) {
+            List<String> command = files.command(server, configs.of(server, voters), kraftId);
+            processes.put(server.name(), new ServerProcess(children, server.name(), command));
+        }
     }
 
     private ServerNode node(Host host) {
-        String name = host.name().value();
-        Server server = servers().stream()
-                .filter(each -> each.name().equals(name))
+        Server server = servers.stream()
+                .filter(each -> each.name().equals(host.name().value()))
                 .findFirst()
                 .orElseThrow();
-        Map<Server, String> peers = new LinkedHashMap<>();
-        for (Server other : servers()) {
-            if (!other.equals(server)) {
-                peers.put(other, other.address().seenBy(servers().indexOf(server)));
-            }
-        }
         return new ServerNode(
                 host,
-                processes.computeIfAbsent(
-                        name,
-                        each -> new ServerProcess(children, each, code.shell(children.folder()), command(server))),
+                process(host.name()),
                 server,
-                peers,
+                servers.stream().filter(other -> !other.equals(server)).toList(),
                 news,
                 new RelayedExchanges(host, new NodeObserver(host, List.of(ledger)), topics),
                 reason -> died(host.name(), reason));
@@ -159,116 +193,8 @@ final class ServerProcesses implements AutoCloseable {
         }
     }
 
-    private List<Server> servers() {
-        List<Server> all = new ArrayList<>();
-        for (int i = 0; i < brokers.size(); i++) {
-            all.add(server(brokers.get(i), plan.firstBrokerId() + i, false));
-        }
-        all.addAll(controllerServers());
-        return all;
-    }
-
-    private List<Server> controllerServers() {
-        List<Server> all = new ArrayList<>();
-        for (int i = 0; i < controllers.size(); i++) {
-            all.add(server(controllers.get(i), i + 1, true));
-        }
-        return all;
-    }
-
-    private Server server(NodeSlot<?> slot, int id, boolean isController) {
-        String name = slot.name().value();
-        return new Server(
-                name, id, isController, new ServerAddress(slot.address().getPort()), disk(name));
-    }
-
     private Path disk(String name) {
         return children.folder().resolve(name);
-    }
-
-    private List<String> command(Server server) {
-        Path folder = children.folder();
-        List<String> command = new ArrayList<>(List.of(
-                code.java(),
-                "-Xmx512m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Djdk.net.hosts.file=" + hostsFile(server),
-                "-Dlog4j2.configurationFile=" + folder.resolve("log4j2.properties"),
-                "-Dlog4j.configuration=file:" + folder.resolve("log4j.properties"),
-                "-cp",
-                folder.resolve("classes") + System.getProperty("path.separator") + code.classPath(),
-                KafkaMain.class.getName(),
-                configFile(server).toString()));
-        if (!plan.isQuorumOutside()) {
-            command.add(clusterId);
-        }
-        return command;
-    }
-
-    private Path hostsFile(Server server) {
-        return children.folder().resolve(server.name() + ".hosts");
-    }
-
-    private Path configFile(Server server) {
-        return children.folder().resolve(server.name() + ".properties");
-    }
-
-    private void writeFiles() {
-        try {
-            writeMainClass();
-            Files.writeString(children.folder().resolve("log4j2.properties"), """
-                    appender.out.type = Console
-                    appender.out.name = out
-                    appender.out.layout.type = PatternLayout
-                    appender.out.layout.pattern = %d{HH:mm:ss.SSS} %-5p %c{1} %m%n
-                    rootLogger.level = info
-                    rootLogger.appenderRef.out.ref = out
-                    """);
-            Files.writeString(children.folder().resolve("log4j.properties"), """
-                    log4j.rootLogger = INFO, out
-                    log4j.appender.out = org.apache.log4j.ConsoleAppender
-                    log4j.appender.out.layout = org.apache.log4j.PatternLayout
-                    log4j.appender.out.layout.ConversionPattern = %d{HH:mm:ss.SSS} %-5p %c{1} %m%n
-                    """); // for Kafka 3.9
-            for (Server server : servers()) {
-                write(configFile(server), configs.of(server, controllerServers()), "=");
-                write(hostsFile(server), hosts(server), " ");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the files of the servers: " + e.getMessage(), e);
-        }
-    }
-
-    private void writeMainClass() throws IOException {
-        String file = KafkaMain.class.getName().replace('.', '/') + ".class";
-        Path target = children.folder().resolve("classes").resolve(file);
-        Files.createDirectories(target.getParent());
-        try (InputStream code = KafkaMain.class.getResourceAsStream("/" + file)) {
-            Files.copy(Objects.requireNonNull(code), target);
-        }
-    }
-
-    /** {@return the name at each address, as this server sees it. This replaces all other name resolution of its process} */
-    private Map<String, String> hosts(Server server) throws IOException {
-        Map<String, String> hosts = new TreeMap<>(
-                Map.of("127.0.0.1", "localhost " + InetAddress.getLocalHost().getHostName()));
-        for (Server other : servers()) {
-            boolean isSelf = other.equals(server);
-            hosts.put(
-                    isSelf
-                            ? other.address().process()
-                            : other.address().seenBy(servers().indexOf(server)),
-                    other.name());
-        }
-        return hosts;
-    }
-
-    private static void write(Path file, Map<String, String> lines, String separator) throws IOException {
-        StringBuilder text = new StringBuilder();
-        lines.forEach(
-                (key, value) -> text.append(key).append(separator).append(value).append('\n'));
-        Files.writeString(file, text, StandardCharsets.UTF_8);
     }
 
     LiveNodes live() {
@@ -308,9 +234,10 @@ final class ServerProcesses implements AutoCloseable {
     String engineAddresses() {
         return String.join(
                 ",",
-                servers().stream()
+                servers.stream()
                         .filter(server -> !server.isController())
-                        .map(server -> server.address().engineDoor() + ":" + ServerAddress.ENGINE_PORT)
+                        .map(server -> LiveNodes.ADDRESS + ":"
+                                + server.address().engine().advertised())
                         .toList());
     }
 
@@ -318,8 +245,10 @@ final class ServerProcesses implements AutoCloseable {
     @Override
     public void close() {
         try {
+            processes.values().forEach(ServerProcess::kill);
             children.close();
         } finally {
+            processPorts.forEach(PortReservation::close);
             live.close();
         }
     }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,24 @@ class KafkaJarsTest {
     void findsTheServerOfADistribution() throws IOException {
         KafkaJars jars = KafkaJars.find(homeWith("kafka_2.13-4.4.0.jar"));
         assertThat(jars.version()).isEqualTo("4.4.0");
-        assertThat(jars.classPath()).isEqualTo(home.resolve("libs") + "/*");
+        assertThat(jars.entries()).containsExactly(home.resolve("libs").resolve("kafka_2.13-4.4.0.jar"));
+        assertThat(jars.suspectedFlaw()).isEmpty();
+    }
+
+    @Test
+    void namesAJarOfAnotherReleaseAndSaysWhatToDo() throws IOException {
+        Optional<String> mixed = homeWith("kafka_2.13-4.4.0.jar");
+        Files.createFile(home.resolve("libs").resolve("kafka-server-common-3.9.2.jar"));
+
+        assertThat(KafkaJars.find(mixed).suspectedFlaw().orElseThrow())
+                .contains("version 4.4.0", "kafka-server-common-3.9.2.jar", "kafka.version");
+    }
+
+    @Test
+    void containersAreRefusedOnOtherSystemsThanLinux() {
+        assertThatThrownBy(() -> KafkaImage.requireLinux("Mac OS X"))
+                .isInstanceOf(EngineUnavailableException.class)
+                .hasMessageContainingAll("does not run on Mac OS X", "the engine kafka");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.LiveCluster;
 import io.embeddedcluster.internal.host.live.LiveMachine;
+import io.embeddedcluster.internal.host.live.ProgramPort;
 import io.embeddedcluster.internal.journal.EventJournal;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -109,6 +110,15 @@ public final class LiveNodes implements AutoCloseable {
         } catch (UncheckedIOException e) {
             throw new EngineException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /**
+     * Opens a port for programs outside of this JVM that belong to nodes, and returns its number.
+     *
+     * @throws UncheckedIOException if no port can be opened
+     */
+    public int openProgramPort(ProgramPort.Owners owners) {
+        return machines.openProgramPort(owners);
     }
 
     /** Ends a node and frees its ports. */

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.host.live.AcceptPolicy;
 import io.embeddedcluster.internal.host.live.LiveMachine;
+import io.embeddedcluster.internal.host.live.PortReservation;
 import io.embeddedcluster.internal.host.live.ServerCertificate;
 import io.embeddedcluster.internal.host.live.Slowdown;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
@@ -54,6 +55,8 @@ public final class NodeSlot<P extends NodeProgram> {
 
     /** How long the node may take to hand over its leaderships. After this time, the node ends anyway. */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final String PORT_IS_TAKEN = "; another program has taken the port while the node was down";
 
     private enum State {
         DOWN,
@@ -195,7 +198,8 @@ public final class NodeSlot<P extends NodeProgram> {
             });
         } catch (UncheckedIOException e) {
             journal.accept("start-failed");
-            throw new EngineException(String.valueOf(e.getMessage()), e);
+            String reason = PortReservation.isTaken(e) ? PORT_IS_TAKEN : "";
+            throw new EngineException(e.getMessage() + reason, e);
         }
         state = State.RUNNING;
         if (failure.get() != null) {

@@ -48,10 +48,20 @@ final class ClientPort {
                 listeners.add(open);
             }
             case REFUSE -> {}
-            case IGNORE -> {
-                listeners.add(Listener.open(machine, host, port, LEAST_BACKLOG));
-                fill(port);
-            }
+            case IGNORE -> ignoreClients(port);
+        }
+    }
+
+    /**
+     * Linux does not answer a client if the accept queue is full, but Windows refuses this client. So the portable way lets clients wait
+     * in a long queue: their connections open, and get no answer.
+     */
+    private void ignoreClients(PortReservation port) {
+        if (PortReservation.isPortable()) {
+            listeners.add(Listener.open(machine, host, port, ACCEPT_BACKLOG));
+        } else {
+            listeners.add(Listener.open(machine, host, port, LEAST_BACKLOG));
+            fill(port);
         }
     }
 

@@ -33,6 +33,9 @@ final class EventLoops {
 
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
+    /** If a closed port is still open after this time, another program has taken it. */
+    private static final Duration PORT_TIMEOUT = Duration.ofSeconds(5);
+
     private static @Nullable EventLoops shared;
 
     private final NioEventLoopGroup group;
@@ -122,7 +125,7 @@ final class EventLoops {
             if (loop.isShuttingDown()) {
                 closed.run(); // the selector has ended, and has closed all its channels
             } else {
-                afterNextTurn(loop, isListenedOn, closed);
+                afterNextTurn(loop, isListenedOn, closed, System.nanoTime() + PORT_TIMEOUT.toNanos());
             }
         });
     }
@@ -131,11 +134,13 @@ final class EventLoops {
      * A turn of the event loop normally begins with the selector. It may be skipped if a task arrives at that moment, so this repeats until
      * the port is closed.
      */
-    private static void afterNextTurn(EventLoop loop, BooleanSupplier isListenedOn, Runnable closed) {
+    private static void afterNextTurn(
+            EventLoop loop, BooleanSupplier isListenedOn, Runnable closed, long deadlineNanos) {
+        boolean isLastTurn = System.nanoTime() - deadlineNanos > 0;
         // If the loop ends earlier, it cancels this timer.
         loop.schedule(() -> {}, 1, TimeUnit.NANOSECONDS).addListener(over -> {
-            if (over.isSuccess() && isListenedOn.getAsBoolean()) {
-                afterNextTurn(loop, isListenedOn, closed);
+            if (over.isSuccess() && !isLastTurn && isListenedOn.getAsBoolean()) {
+                afterNextTurn(loop, isListenedOn, closed, deadlineNanos);
             } else {
                 closed.run();
             }

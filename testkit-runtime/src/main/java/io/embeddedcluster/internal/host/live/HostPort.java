@@ -10,6 +10,11 @@ import java.net.InetSocketAddress;
  */
 record HostPort(String host, int port) {
 
+    /** The only loopback address that every operating system has. */
+    static final String LOOPBACK = "127.0.0.1";
+
+    static final HostPort ANY_PORT = new HostPort(LOOPBACK, 0);
+
     private static final int MOST = 65_535;
 
     /** @throws IllegalArgumentException if the text is not an address */

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.host.live;
 
-import io.embeddedcluster.internal.host.Network.StreamAcceptor;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -11,8 +10,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the machine's event loop.
  */
 final class Listener {
-
-    private static final int PROGRAM_BACKLOG = 128;
 
     private final Channel channel;
     private boolean isReady;
@@ -48,40 +43,6 @@ final class Listener {
      * @throws UncheckedIOException if the port cannot be opened; the message names the node and the port
      */
     static Listener open(LiveMachine machine, LiveHost host, PortReservation port, int backlog) {
-        return open(
-                machine,
-                port.address(),
-                backlog,
-                new Accepted(machine, host, machine.tls(port), channel -> TcpStream.ofClient(machine, host, channel)),
-                channel -> bind(port, channel));
-    }
-
-    /**
-     * Binds to another address, for programs that belong to the node.
-     *
-     * @throws UncheckedIOException if the address cannot be opened; the message names the node and the address
-     */
-    static Listener open(LiveMachine machine, LiveHost host, InetSocketAddress address, StreamAcceptor acceptor) {
-        Listener open = open(
-                machine,
-                address,
-                PROGRAM_BACKLOG,
-                new Accepted(
-                        machine,
-                        host,
-                        TlsPolicy.NONE,
-                        channel -> TcpStream.ofProgram(machine, host, channel, acceptor)),
-                channel -> channel.bind(address).cause());
-        open.reading(true);
-        return open;
-    }
-
-    private static Listener open(
-            LiveMachine machine,
-            InetSocketAddress address,
-            int backlog,
-            Accepted accepted,
-            Function<Channel, @Nullable Throwable> bind) {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(machine.loop())
                 .channel(NioServerSocketChannel.class)
@@ -90,13 +51,13 @@ final class Listener {
                 .option(ChannelOption.SO_BACKLOG, backlog)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.ALLOCATOR, HeapBuffers.SHARED)
-                .childHandler(accepted);
+                .childHandler(new Accepted(machine, host, machine.tls(port)));
         // On the event loop, both calls finish before they return.
         ChannelFuture registered = bootstrap.register();
         Throwable problem = registered.cause();
         if (problem == null) {
             Channel channel = registered.channel();
-            problem = bind.apply(channel);
+            problem = bind(port, channel);
             if (problem == null) {
                 machine.sockets().add(channel);
                 return new Listener(channel);
@@ -104,9 +65,9 @@ final class Listener {
             channel.close();
         }
         throw new UncheckedIOException(
-                machine.name() + " cannot listen on " + address.getHostString() + ":" + address.getPort() + ": "
+                machine.name() + " cannot listen on " + HostPort.toString(port.address()) + ": "
                         + root(problem).getMessage(),
-                new IOException(problem));
+                problem instanceof IOException cause ? cause : new IOException(problem));
     }
 
     /** Returns the original problem. Netty wraps it if it cannot create the socket. */
@@ -141,13 +102,11 @@ final class Listener {
         private final LiveMachine machine;
         private final LiveHost host;
         private final TlsPolicy tls;
-        private final Function<SocketChannel, TcpStream> stream;
 
-        Accepted(LiveMachine machine, LiveHost host, TlsPolicy tls, Function<SocketChannel, TcpStream> stream) {
+        Accepted(LiveMachine machine, LiveHost host, TlsPolicy tls) {
             this.machine = machine;
             this.host = host;
             this.tls = tls;
-            this.stream = stream;
         }
 
         @Override
@@ -156,7 +115,7 @@ final class Listener {
             if (tls != TlsPolicy.NONE) {
                 accepted.pipeline().addLast(new TlsDetector(tls, machine.certificate()));
             }
-            accepted.pipeline().addLast(stream.apply(accepted));
+            accepted.pipeline().addLast(TcpStream.ofClient(machine, host, accepted));
         }
 
         @Override

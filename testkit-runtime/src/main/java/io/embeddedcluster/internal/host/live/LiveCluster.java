@@ -39,6 +39,7 @@ public final class LiveCluster implements AutoCloseable {
     private final EventJournal journal;
     private final Map<NodeName, LiveMachine> machines = new ConcurrentSkipListMap<>();
     private final Set<Throwable> defects = new LinkedHashSet<>();
+    private final Sockets programSockets = new Sockets();
     private boolean closed;
 
     /**
@@ -78,6 +79,15 @@ public final class LiveCluster implements AutoCloseable {
      */
     public synchronized void addPort(NodeName name, int port) {
         machine(name).addPort(reserve(name, port));
+    }
+
+    /**
+     * Opens a {@link ProgramPort}, and returns its number.
+     *
+     * @throws UncheckedIOException if no port can be opened
+     */
+    public int openProgramPort(ProgramPort.Owners owners) {
+        return ProgramPort.open(this, programSockets, owners);
     }
 
     private PortReservation reserve(NodeName name, int port) {
@@ -125,6 +135,11 @@ public final class LiveCluster implements AutoCloseable {
 
     EventLoops loops() {
         return loops;
+    }
+
+    /** {@return the event loop of all machines of this cluster} */
+    EventLoop loop() {
+        return loop;
     }
 
     RandomStreams randoms() {
@@ -179,6 +194,7 @@ public final class LiveCluster implements AutoCloseable {
             return;
         }
         closed = true;
+        loops.execute(loop, () -> programSockets.closeAll(() -> {}));
         CountDownLatch ended = new CountDownLatch(machines.size());
         for (LiveMachine machine : machines.values()) {
             machine.execute(() -> machine.close(ended::countDown));

@@ -31,6 +31,9 @@ final class LiveHost implements Host, Machine.Run {
     /** A slow node adds up shorter rests, because the operating system cannot wait for less. */
     private static final long LEAST_REST_NANOS = 1_000_000;
 
+    /** Timers of Windows are up to this late. A slow node subtracts such a delay from its next rests. */
+    private static final long COARSEST_TIMER_NANOS = 16_000_000;
+
     private final LiveMachine machine;
     private final LiveTimers timers;
     private final LiveNetwork network;
@@ -174,8 +177,9 @@ final class LiveHost implements Host, Machine.Run {
         machine.slowdowns().forEach(Slowdown::rested);
         isResting = true;
         Duration rest = Duration.ofNanos((long) owedRestNanos);
-        owedRestNanos = 0;
+        long endNanos = System.nanoTime() + rest.toNanos();
         machine.executeAfter(rest, () -> {
+            owedRestNanos = -Math.min(System.nanoTime() - endNanos, COARSEST_TIMER_NANOS);
             isResting = false;
             runWaiting();
         });

@@ -7,12 +7,13 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.Packet;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The network of one run of a node. Threading: the machine's event loop. */
@@ -22,8 +23,8 @@ final class LiveNetwork implements Network {
     private final LiveHost host;
     private final Set<LiveStream> streams = new LinkedHashSet<>();
     private final ClientPort clientPort;
-    /** The ports for programs that belong to the node. */
-    private final List<Listener> programPorts = new ArrayList<>();
+    /** By the number of the {@link ProgramPort}. */
+    private final Map<Integer, StreamAcceptor> programAcceptors = new TreeMap<>();
 
     private final AddressRotation addresses = new AddressRotation();
     private @Nullable StreamAcceptor acceptor;
@@ -47,8 +48,14 @@ final class LiveNetwork implements Network {
     }
 
     @Override
-    public void listen(String address, int port, StreamAcceptor acceptor) {
-        programPorts.add(Listener.open(machine, host, new InetSocketAddress(address, port), acceptor));
+    public void listen(int programPort, StreamAcceptor acceptor) {
+        programAcceptors.put(programPort, acceptor);
+    }
+
+    /** {@return the acceptor for connections to this {@link ProgramPort}, or null if the node does not listen there} */
+    @Nullable
+    StreamAcceptor acceptorOfPrograms(int programPort) {
+        return programAcceptors.get(programPort);
     }
 
     /** {@return the port for clients, which wait until the node listens} */
@@ -132,7 +139,6 @@ final class LiveNetwork implements Network {
     /** Continues after a pause. Each socket reads again, unless the node has stopped it. */
     void restoreReading() {
         clientPort.reading(isListening());
-        programPorts.forEach(port -> port.reading(true));
         for (LiveStream stream : new ArrayList<>(streams)) {
             stream.restoreReading();
         }
@@ -149,7 +155,6 @@ final class LiveNetwork implements Network {
 
     void end(boolean reset) {
         clientPort.close();
-        programPorts.forEach(Listener::close);
         for (LiveStream stream : new ArrayList<>(streams)) {
             if (reset) {
                 stream.reset();

@@ -11,28 +11,37 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Reserves the TCP port of a node for the whole life of its cluster.
+ * Reserves the TCP port of a node for the whole life of its cluster. While the node is down, the operating system refuses connections.
  *
- * <p>A bound socket that never listens holds the port. While the node is down, the operating system refuses connections, and no other
- * program can take the port. The socket has SO_REUSEADDR only during the moment in which the node's own listener binds to the same port.
+ * <p>A {@link BoundPortGuard} keeps the port if the operating system allows it, and a {@link PortablePortGuard} otherwise.
  *
- * <p>Threading: taken and closed on any thread; {@link #share} on the node's event loop.
+ * <p>Threading: taken and closed on any thread; all else on the node's event loop.
  */
-final class PortReservation implements AutoCloseable {
+public final class PortReservation implements AutoCloseable {
+
+    /** The testkit's own tests set this environment variable, so that Linux runs the code of Windows and macOS. */
+    private static final String FORCE_PORTABLE = "TESTKIT_PORTABLE_SOCKETS";
+
+    private static final boolean IS_PORTABLE = System.getenv(FORCE_PORTABLE) != null || !BoundPortGuard.works();
 
     /** The node that holds each port in this JVM, for the message if another cluster asks for the same port. */
     private static final Map<InetSocketAddress, String> HOLDERS = new ConcurrentHashMap<>();
 
-    private final SocketChannel holder;
-    private final InetSocketAddress address;
+    private final PortGuard guard;
+    /** Whether a listener of the node may still exist. Any other listener belongs to another program, and waiting for it is useless. */
+    private boolean mayHaveOwnListener;
 
-    private PortReservation(SocketChannel holder, InetSocketAddress address) {
-        this.holder = holder;
-        this.address = address;
+    private PortReservation(PortGuard guard) {
+        this.guard = guard;
+    }
+
+    /** {@return whether nodes use only the socket behaviour that Linux, Windows and macOS share} */
+    public static boolean isPortable() {
+        return IS_PORTABLE;
     }
 
     /**
-     * Reserves a port.
+     * Reserves a port for a node in this JVM.
      *
      * @param owner the node that needs the port, such as {@code broker-1}
      * @param bindAddress the address at which the node will listen
@@ -41,40 +50,39 @@ final class PortReservation implements AutoCloseable {
      *     descriptors
      */
     static PortReservation take(String owner, String bindAddress, int port) {
-        InetSocketAddress wanted = new InetSocketAddress(bindAddress, port);
+        return take(owner, new InetSocketAddress(bindAddress, port), IS_PORTABLE);
+    }
+
+    /**
+     * Reserves a free port of 127.0.0.1 at which a child process will listen.
+     *
+     * @throws UncheckedIOException if there is no free port
+     */
+    public static PortReservation forProcess(String owner) {
+        return take(owner, HostPort.ANY_PORT.resolve(), true);
+    }
+
+    private static PortReservation take(String owner, InetSocketAddress wanted, boolean isPortable) {
         try {
-            SocketChannel channel = bind(wanted);
-            InetSocketAddress address = (InetSocketAddress) channel.getLocalAddress();
-            HOLDERS.put(address, owner + " of another cluster in this JVM");
-            return new PortReservation(channel, address);
+            PortGuard guard = isPortable ? PortablePortGuard.take(wanted) : bind(wanted);
+            HOLDERS.put(guard.address(), owner + " of another cluster in this JVM");
+            return new PortReservation(guard);
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    owner + " cannot take " + wanted.getHostString() + ":" + port + ": " + reason(e, wanted), e);
+                    owner + " cannot take " + wanted.getHostString() + ":" + wanted.getPort() + ": "
+                            + reason(e, wanted),
+                    e);
         }
     }
 
-    private static SocketChannel bind(InetSocketAddress wanted) throws IOException {
+    private static PortGuard bind(InetSocketAddress wanted) throws IOException {
         try {
-            return bind(wanted, false);
+            return BoundPortGuard.take(wanted, false);
         } catch (BindException inUse) {
             if (HOLDERS.containsKey(wanted)) {
                 throw inUse; // the holder may share its port at this moment, but with its own node
             }
-            // Perhaps only old connections use the port (TIME_WAIT). This option allows binding in that case.
-            return bind(wanted, true);
-        }
-    }
-
-    private static SocketChannel bind(InetSocketAddress wanted, boolean isShared) throws IOException {
-        SocketChannel channel = SocketChannel.open();
-        try {
-            channel.setOption(StandardSocketOptions.SO_REUSEADDR, isShared);
-            channel.bind(wanted);
-            channel.setOption(StandardSocketOptions.SO_REUSEADDR, false);
-            return channel;
-        } catch (IOException e) {
-            channel.close();
-            throw e;
+            return BoundPortGuard.take(wanted, true);
         }
     }
 
@@ -83,28 +91,35 @@ final class PortReservation implements AutoCloseable {
         return problem.getMessage() + (holder == null ? "" : ", by " + holder);
     }
 
-    InetSocketAddress address() {
-        return address;
+    /** {@return whether a listener could not open its port because the port was in use} */
+    public static boolean isTaken(UncheckedIOException problem) {
+        return problem.getCause() instanceof BindException;
+    }
+
+    /** {@return the reserved address} */
+    public InetSocketAddress address() {
+        return guard.address();
     }
 
     /**
-     * Runs an action while another socket with SO_REUSEADDR can bind to the port.
+     * Runs an action while the node's listener, with SO_REUSEADDR, can bind to the port.
      *
      * @throws IOException if the reservation is closed
      */
     <T> T share(Supplier<T> action) throws IOException {
-        holder.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-        try {
-            return action.get();
-        } finally {
-            holder.setOption(StandardSocketOptions.SO_REUSEADDR, false);
-        }
+        mayHaveOwnListener = isListenedOn() || !isAnyListenerOpen();
+        return guard.share(action);
     }
 
     /** {@return whether the operating system still has the node's listener open, even if the JVM has closed it} */
     boolean isListenedOn() {
+        mayHaveOwnListener = mayHaveOwnListener && isAnyListenerOpen();
+        return mayHaveOwnListener;
+    }
+
+    private boolean isAnyListenerOpen() {
         try {
-            return share(() -> isListenedOn(address));
+            return guard.share(() -> isListenedOn(address()));
         } catch (IOException e) {
             return false; // the next attempt to bind will report the problem
         }
@@ -125,11 +140,11 @@ final class PortReservation implements AutoCloseable {
 
     @Override
     public void close() {
-        HOLDERS.remove(address);
+        HOLDERS.remove(address());
         try {
-            holder.close();
+            guard.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot release " + address, e);
+            throw new UncheckedIOException("cannot release " + address(), e);
         }
     }
 }

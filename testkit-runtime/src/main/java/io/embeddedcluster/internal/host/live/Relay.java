@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class Relay implements AutoCloseable {
 
     private static final NodeName UPSTREAM = new NodeName("upstream");
-    private static final String LOOPBACK = "127.0.0.1";
-    private static final HostPort ANY_PORT = new HostPort(LOOPBACK, 0);
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
 
     private final EventLoops loops = EventLoops.join();
@@ -82,8 +80,8 @@ public final class Relay implements AutoCloseable {
     }
 
     private static InetSocketAddress listenAddress(String listen) {
-        HostPort given = listen.isEmpty() ? ANY_PORT : HostPort.parse(listen);
-        return new HostPort(given.host().isEmpty() ? LOOPBACK : given.host(), given.port()).resolve();
+        HostPort given = listen.isEmpty() ? HostPort.ANY_PORT : HostPort.parse(listen);
+        return new HostPort(given.host().isEmpty() ? HostPort.LOOPBACK : given.host(), given.port()).resolve();
     }
 
     /**
@@ -115,7 +113,7 @@ public final class Relay implements AutoCloseable {
      * Uses the same format as the Toxiproxy server, because clients may parse it: {@code listen tcp 127.0.0.1:80: bind: permission denied}.
      */
     private static String problem(InetSocketAddress address, Throwable cause) {
-        String reason = String.valueOf(cause.getMessage());
+        String reason = String.valueOf(cause.getMessage()).replace(": bind", ""); // the JDK for Windows adds this
         return "listen tcp " + HostPort.toString(address) + ": bind: "
                 + reason.substring(0, 1).toLowerCase(Locale.ROOT) + reason.substring(1);
     }

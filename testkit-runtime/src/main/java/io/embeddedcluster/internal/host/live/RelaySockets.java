@@ -2,13 +2,17 @@ package io.embeddedcluster.internal.host.live;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /** Configures the sockets of proxies. They read no data until both sides are connected. */
@@ -30,6 +34,21 @@ final class RelaySockets {
                         accepted.accept(client);
                     }
                 });
+    }
+
+    /**
+     * Opens a free port of 127.0.0.1, and passes on each new client. Threading: any thread except event loops.
+     *
+     * @throws UncheckedIOException if no port can be opened
+     */
+    static ServerSocketChannel openFreePort(EventLoop loop, Consumer<SocketChannel> accepted) {
+        ChannelFuture bound =
+                accepting(loop, accepted).bind(HostPort.LOOPBACK, 0).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new UncheckedIOException(
+                    "cannot open a port of " + HostPort.LOOPBACK, new IOException(bound.cause()));
+        }
+        return (ServerSocketChannel) bound.channel();
     }
 
     /** {@return a bootstrap that connects to the upstream server} */

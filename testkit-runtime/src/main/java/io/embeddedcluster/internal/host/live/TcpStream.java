@@ -67,7 +67,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
                 host.network()::accept);
     }
 
-    /** Returns the stream of a program that belongs to the node, and has connected to another address. */
+    /** Returns the stream of a program that belongs to the node, and has connected to a {@link ProgramPort}. */
     static TcpStream ofProgram(
             LiveMachine machine, LiveHost host, SocketChannel channel, Network.StreamAcceptor acceptor) {
         Fabric fabric = machine.cluster().fabric();

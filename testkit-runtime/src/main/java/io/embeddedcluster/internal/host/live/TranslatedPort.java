@@ -2,14 +2,13 @@ package io.embeddedcluster.internal.host.live;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -24,8 +23,6 @@ import java.util.function.Supplier;
  * <p>Threading: any thread except event loops, one at a time. The translator of a connection runs on one event loop.
  */
 public final class TranslatedPort implements AutoCloseable {
-
-    private static final String LOOPBACK = "127.0.0.1";
 
     private final EventLoops loops = EventLoops.join();
     private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
@@ -53,18 +50,17 @@ public final class TranslatedPort implements AutoCloseable {
     public TranslatedPort(String upstream, Supplier<? extends Translator> translators) {
         this.upstream = HostPort.parse(upstream).resolve();
         this.translators = translators;
-        ChannelFuture bound = RelaySockets.accepting(loops.next(), client -> {
-                    sockets.add(client);
-                    connect(client);
-                })
-                .bind(LOOPBACK, 0)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+        try {
+            ServerSocketChannel listener = RelaySockets.openFreePort(loops.next(), client -> {
+                sockets.add(client);
+                connect(client);
+            });
+            sockets.add(listener);
+            port = listener.localAddress().getPort();
+        } catch (UncheckedIOException e) {
             loops.leave();
-            throw new UncheckedIOException("cannot open a port of " + LOOPBACK, new IOException(bound.cause()));
+            throw e;
         }
-        sockets.add(bound.channel());
-        port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
     }
 
     /** {@return the port} */

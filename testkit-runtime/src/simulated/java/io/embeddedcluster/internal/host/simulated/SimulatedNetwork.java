@@ -46,7 +46,7 @@ final class SimulatedNetwork implements Network {
 
     /** Nodes in a simulation consist of their code in this JVM only. */
     @Override
-    public void listen(String address, int port, StreamAcceptor programs) {
+    public void listen(int programPort, StreamAcceptor programs) {
         throw new UnsupportedOperationException("a simulated node has no programs outside of this JVM");
     }
 
