@@ -138,7 +138,7 @@ final class ClusterDescription {
     }
 
     private static String line(Node node, String role) {
-        return String.format(Locale.ROOT, "  %-10s %-22s %s%s%n", node.name(), node.address(), state(node), role);
+        return String.format(Locale.ROOT, "  %-10s %-22s %s%s\n", node.name(), node.address(), state(node), role);
     }
 
     private static String state(Node node) {
@@ -161,7 +161,7 @@ final class ClusterDescription {
                 .count();
         return String.format(
                 Locale.ROOT,
-                "  %s: %d partitions, %d without leader, %d not fully in sync%n",
+                "  %s: %d partitions, %d without leader, %d not fully in sync\n",
                 topic.name(),
                 partitions.size(),
                 leaderless,

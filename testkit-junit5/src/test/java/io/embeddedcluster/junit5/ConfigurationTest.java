@@ -1,6 +1,7 @@
 package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.Cluster;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** JUnit's configuration parameters set the defaults for clusters. */
 @Isolated("it sets system properties")
+@Tag("portable")
 class ConfigurationTest {
 
     private static final Map<String, String> THREE_AND_TWO =
@@ -97,8 +100,10 @@ class ConfigurationTest {
             assertThat(Runs.failures(Runs.of(FailingTestCase.class)))
                     .singleElement()
                     .satisfies(failure -> assertThat(failure.getSuppressed()[0])
-                            .hasMessageContaining("-Dembeddedcluster.seed=42 -Dembeddedcluster.brokers=2"
-                                    + " -Dembeddedcluster.engine=limited\n"));
+                            .message()
+                            .satisfies(text -> assertThat(text.replace("\"", "")) // of Windows
+                                    .contains("-Dembeddedcluster.seed=42 -Dembeddedcluster.brokers=2"
+                                            + " -Dembeddedcluster.engine=limited\n")));
         } finally {
             System.clearProperty("embeddedcluster.engine");
             System.clearProperty("embeddedcluster.brokers");
@@ -114,15 +119,50 @@ class ConfigurationTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "embeddedcluster.broker=3 | " + UNKNOWN,
+                "embeddedCluster.engine=kafka | embeddedCluster.engine is not a setting (expected: embeddedcluster.engine)",
+                "embedded-cluster.seed=1 | embedded-cluster.seed is not a setting (expected: embeddedcluster.seed)",
+                "embeddedcluster.kafka.home=C:\\users\\ann | junit-platform.properties, line 1: a single backslash"
+            })
+    void wrongLineOfTheFileIsRefused(String line, String sentence, @TempDir Path directory) throws IOException {
+        withFile(directory, line, () -> assertRefused(sentence, Map.of()));
+    }
+
     @Test
-    void unknownNameInTheFileIsRefused(@TempDir Path directory) throws IOException {
-        Files.writeString(directory.resolve("junit-platform.properties"), "embeddedcluster.broker=3");
+    void otherSpellingOfASystemPropertyIsRefusedWithAndWithoutJunit() {
+        String sentence = "embedded-cluster.engine is not a setting (expected: embeddedcluster.engine)";
+        System.setProperty("embedded-cluster.engine", "kafka");
+        try {
+            assertRefused(sentence, Map.of());
+            assertThatThrownBy(Cluster.builder()::start).hasMessage(sentence);
+        } finally {
+            System.clearProperty("embedded-cluster.engine");
+        }
+    }
+
+    @Test
+    void fileCountsAsAnEditorOfWindowsSavesIt(@TempDir Path directory) throws IOException {
+        String text = """
+                \uFEFFembeddedcluster.brokers=3\r
+                embeddedcluster.quorum=2\r
+                embeddedcluster.seed=4711\r
+                embeddedcluster.engine=embedded \r
+                """;
+        withFile(directory, text, () -> Runs.assertAllSucceeded(Runs.of(SilentTestCase.class), 2));
+    }
+
+    private static void withFile(Path directory, String text, Runnable test) throws IOException {
+        Files.writeString(directory.resolve("junit-platform.properties"), text);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {directory.toUri().toURL()}, before)) {
             thread.setContextClassLoader(loader);
-            assertRefused(UNKNOWN, Map.of());
+            test.run();
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -94,7 +94,7 @@ class ToyClusterTest {
                 .hasMessage("no")
                 .satisfies(any -> assertThat(any.getSuppressed()).hasSize(1));
         String report = failure.getSuppressed()[0].getMessage();
-        assertThat(report)
+        assertThat(report.replace("\"", "")) // the quotes of Windows
                 .contains("-Dshelfcluster.seed=99 -Dtoycluster.seed=4711\n")
                 .containsPattern("toy-2 +kill ")
                 .contains("books=[]");

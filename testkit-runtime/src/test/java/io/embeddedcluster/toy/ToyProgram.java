@@ -1,11 +1,11 @@
 package io.embeddedcluster.toy;
 
 import io.embeddedcluster.internal.command.ClusterProgram;
+import io.embeddedcluster.internal.command.CommandLoop;
 import io.embeddedcluster.internal.command.CommandTable;
 import io.embeddedcluster.internal.command.HistoryCommands;
 import io.embeddedcluster.internal.command.NetworkFaultCommands;
 import io.embeddedcluster.internal.command.NodeCommands;
-import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -25,13 +25,9 @@ final class ToyProgram {
             commands.ask("leader", 0, words -> toy.leader().name());
             String addresses = String.join(
                     ",", toy.nodes().stream().map(node -> node.address()).toList());
-            new ClusterProgram(null)
-                    .run(
-                            toy,
-                            List.of("toy.nodes=" + addresses, "seed=" + toy.seed()),
-                            commands,
-                            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
-                            new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+            PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+            new ClusterProgram(null).announce(toy, List.of("toy.nodes=" + addresses, "seed=" + toy.seed()), out);
+            new CommandLoop(commands).run(new InputStreamReader(System.in, StandardCharsets.UTF_8), out);
         }
     }
 }

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.command.ProgramOptions;
 import io.embeddedcluster.internal.handle.KafkaHandle;
 import io.embeddedcluster.internal.launcher.command.ClusterCommands;
 import io.embeddedcluster.toxiproxy.InJvmToxiproxy;
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,13 +144,12 @@ final class StartCommand implements Callable<Integer> {
         ClusterProgram program = options.program();
         try (Cluster cluster = builder().start();
                 InJvmToxiproxy toxiproxy = InJvmToxiproxy.start(cluster)) {
-            options.obey(
+            return options.obey(
                     program,
                     new KafkaHandle(cluster),
                     described(cluster, toxiproxy.url()),
                     ClusterCommands.of(cluster));
         }
-        return 0;
     }
 
     private List<String> described(Cluster cluster, String toxiproxyUrl) {
@@ -161,7 +161,7 @@ final class StartCommand implements Callable<Integer> {
             }
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
-            lines.add("broker.tls.ca=" + cluster.trustStore().pemPath());
+            lines.add("broker.tls.ca=" + path(cluster.trustStore().pemPath()));
             if (security.stream()
                     .anyMatch(each -> cluster.listener(each).clientProperties().containsKey("ssl.keystore.location"))) {
                 lines.addAll(certificates(cluster));
@@ -181,8 +181,8 @@ final class StartCommand implements Callable<Integer> {
             ClientCertificate certificate = cluster.users().certificate(user);
             // A name such as CN=shop,O=Example must not end the key.
             String prefix = "user." + user.replaceAll("[=:\\s\\\\]", "_") + ".tls.";
-            lines.add(prefix + "certificate=" + certificate.pemPath());
-            lines.add(prefix + "key=" + certificate.keyPemPath());
+            lines.add(prefix + "certificate=" + path(certificate.pemPath()));
+            lines.add(prefix + "key=" + path(certificate.keyPemPath()));
         }
         return lines;
     }
@@ -202,10 +202,15 @@ final class StartCommand implements Callable<Integer> {
             lines.add("cluster.id=" + cluster.clusterId());
         }
         if (cluster.takesTls()) {
-            lines.add("quorum.tls.ca=" + cluster.trustStore().pemPath());
+            lines.add("quorum.tls.ca=" + path(cluster.trustStore().pemPath()));
         }
         lines.add("seed=" + cluster.seed());
         return lines;
+    }
+
+    /** Windows accepts slashes too, and readers of properties files drop its backslashes. */
+    private static String path(String file) {
+        return file.replace(File.separatorChar, '/');
     }
 
     private ClusterBuilder builder() {

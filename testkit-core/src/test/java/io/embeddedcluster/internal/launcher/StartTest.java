@@ -13,7 +13,9 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringReader;
+import java.io.Writer;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +30,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program as another program uses it, with its standard input and output, and its ready file. */
 @Timeout(120)
+@Tag("portable")
 class StartTest {
 
     private static final int KILLED_BY_SIGTERM = 128 + 15;
@@ -45,13 +53,16 @@ class StartTest {
 
     @AfterEach
     void end() {
-        started.forEach(Process::destroyForcibly);
+        // Windows cannot delete the file of a process that still runs.
+        started.forEach(process -> process.destroyForcibly().onExit().join());
     }
 
     private Process start(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Dfile.encoding=US-ASCII", // as in the locale C
                 "-Dorg.slf4j.simpleLogger.log.io.embeddedcluster=warn",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -215,6 +226,7 @@ class StartTest {
             """;
 
     @Test
+    @Tag("python")
     void clientThatIsNotJavaCanVerifyTheServer() throws Exception {
         Path python = Path.of("/usr/bin/python3");
         assumeTrue(Files.isExecutable(python), "needs " + python);
@@ -270,7 +282,12 @@ class StartTest {
         first.outputWriter().close();
         assertEnds(first, 0);
         assertThat(readyFile).as("after the end of input").doesNotExist();
+    }
 
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
+    void sigtermDeletesTheReadyFile() throws Exception {
+        Path readyFile = directory.resolve("cluster.properties");
         Process second = start("--brokers=0", "--detach-input", "--ready-file=" + readyFile);
         readUntilReady(second.inputReader());
         second.destroy();
@@ -308,6 +325,34 @@ class StartTest {
                 .contains("records=1 offset=0", "\"label\":\"orders-0\"", "\"label\":\"controller\"");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void obeysAScriptOfWindowsAndAnswersInUtf8(Charset encoding) throws Exception {
+        Process process = start("--topic=orders:1:1", "--fail-on-error");
+        try (Writer script = process.outputWriter(encoding)) {
+            script.write("\uFEFFproduce orders größe\r\n# read it\r\nrecords orders\r\n");
+        }
+
+        assertThat(process.getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("\nready\nok orders-0@0\nok\nok [", "größe")
+                .doesNotContain("\r");
+        assertEnds(process, 0);
+    }
+
+    @Test
+    void aScriptCanFailAtItsFirstError() throws Exception {
+        Process process = start("--brokers=0", "--fail-on-error");
+        try (Writer script = process.outputWriter(StandardCharsets.ISO_8859_1)) {
+            script.write("# Größe\nkill größe\nstatus\n");
+        }
+
+        assertThat(process.getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .endsWith("ready\nok\nerror a line with bytes that are not UTF-8 (expected: a script in UTF-8)\n");
+        assertEnds(process, 1);
+    }
+
     @Test
     void endsWithQuit() throws Exception {
         Process process = start("--brokers=1");
@@ -319,6 +364,7 @@ class StartTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
     void detachedFromInputItEndsWithSigterm() throws Exception {
         Process process = start("--brokers=1", "--detach-input");
         readUntilReady(process.inputReader());

@@ -10,6 +10,8 @@ import java.util.function.Supplier;
  */
 public record Answer(String line, boolean isLast) {
 
+    private static final String ERROR = "error ";
+
     /** {@return the result of an action; an exception becomes an error answer, so that a failed command does not end the cluster} */
     static Answer of(Supplier<String> action) {
         try {
@@ -31,7 +33,11 @@ public record Answer(String line, boolean isLast) {
     }
 
     static Answer error(String text) {
-        return new Answer("error " + OneLine.of(text), false);
+        return new Answer(ERROR + OneLine.of(text), false);
+    }
+
+    boolean isError() {
+        return line.startsWith(ERROR);
     }
 
     Answer last() {

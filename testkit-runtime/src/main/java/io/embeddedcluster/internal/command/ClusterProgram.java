@@ -1,18 +1,16 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.engine.ClusterHandle;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one cluster as a program. It prints the addresses of the cluster, and then executes commands until the end of the input or SIGTERM.
+ * Runs one cluster as a program. It announces the addresses of the cluster, and cleans up when the program ends.
  *
  * <p>Threading: the main thread.
  */
@@ -36,20 +34,11 @@ public final class ClusterProgram {
     }
 
     /**
-     * Executes commands until the input ends. Then the caller closes the cluster. After SIGTERM, this class closes it.
+     * Prints the addresses of the cluster, and then {@code ready}. After SIGTERM, this class closes the cluster.
      *
      * @param lines the addresses of the cluster, as {@code key=value}
-     * @param commands the commands of this system
-     * @param in one command per line, or null to wait for SIGTERM instead
-     * @return whether there was any command
      */
-    public boolean run(
-            ClusterHandle cluster,
-            List<String> lines,
-            CommandTable commands,
-            @Nullable BufferedReader in,
-            PrintWriter out)
-            throws IOException, InterruptedException {
+    public void announce(ClusterHandle cluster, List<String> lines, PrintWriter out) throws IOException {
         ReadyFile ready = new ReadyFile(List.copyOf(lines));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(cluster, ready), "testkit-close"));
         ready.lines().forEach(out::println);
@@ -58,11 +47,6 @@ public final class ClusterProgram {
         }
         out.println("ready");
         out.flush();
-        if (in == null) {
-            new CountDownLatch(1).await();
-            return true;
-        }
-        return new CommandLoop(commands).run(in, out);
     }
 
     /** The ready file must not outlive the cluster, because its ports are closed then. */

@@ -1,8 +1,9 @@
 package io.embeddedcluster.internal.command;
 
-import java.io.BufferedReader;
+import io.embeddedcluster.internal.config.SavedText;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one command per line and answers each with one line. Ends at {@code quit} or at the end of the input. */
@@ -12,6 +13,18 @@ public final class CommandLoop {
     private static final int MAX_LINE_CHARS = 64 * 1024;
 
     private static final String QUIT = "quit";
+
+    private static final String COMMENT = "#";
+
+    /** How the commands have ended. */
+    public enum End {
+        /** The input had no command. */
+        NO_COMMAND,
+        /** The input has ended, or the last command was {@code quit}. */
+        DONE,
+        /** A command has failed, and the loop was asked to stop at the first error. */
+        FAILED
+    }
 
     private final CommandTable commands;
 
@@ -25,37 +38,49 @@ public final class CommandLoop {
     /** Executes one command. If it fails, the answer gives the reason. */
     public Answer obey(String line) {
         String command = line.strip();
+        if (command.startsWith(COMMENT)) {
+            return Answer.of(() -> "");
+        }
+        if (command.indexOf(SavedText.UNREADABLE) >= 0) {
+            return Answer.error("a line with bytes that are not UTF-8 (expected: a script in UTF-8)");
+        }
         Answer answer = Answer.of(() -> commands.run(command));
         return command.equals(QUIT) ? answer.last() : answer;
     }
 
     /**
-     * Executes all commands.
+     * Executes all commands, even after an error.
      *
-     * @return whether there was any command
      * @throws IOException if the input cannot be read
      */
-    public boolean run(BufferedReader in, PrintWriter out) throws IOException {
-        boolean wasAsked = false;
+    public End run(Reader in, PrintWriter out) throws IOException {
+        return run(in, out, false);
+    }
+
+    End run(Reader in, PrintWriter out, boolean stopsAtError) throws IOException {
+        End end = End.NO_COMMAND;
         for (String line = readLine(in); line != null; line = readLine(in)) {
             if (line.isBlank()) {
                 continue;
             }
-            wasAsked = true;
+            end = End.DONE;
             Answer answer = line.length() <= MAX_LINE_CHARS
                     ? obey(line)
                     : Answer.error("a line of more than " + MAX_LINE_CHARS + " characters (expected: a command)");
             out.println(answer.line());
             out.flush();
+            if (stopsAtError && answer.isError()) {
+                return End.FAILED;
+            }
             if (answer.isLast()) {
                 break;
             }
         }
-        return wasAsked;
+        return end;
     }
 
     /** Returns the next line, or null at the end of the input. Skips most of a line that is too long, to save memory. */
-    private static @Nullable String readLine(BufferedReader in) throws IOException {
+    private static @Nullable String readLine(Reader in) throws IOException {
         int next = in.read();
         if (next < 0) {
             return null;

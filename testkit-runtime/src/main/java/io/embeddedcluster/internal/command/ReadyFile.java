@@ -14,7 +14,7 @@ public record ReadyFile(List<String> lines) {
         Path absolute = file.toAbsolutePath();
         Path unfinished = absolute.resolveSibling(absolute.getFileName() + ".unfinished");
         try {
-            Files.write(unfinished, lines);
+            Files.writeString(unfinished, String.join("\n", lines) + "\n");
             Files.move(unfinished, absolute, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new IOException("--ready-file: " + file + " cannot be written: " + e, e);

@@ -1,11 +1,12 @@
 package io.embeddedcluster.internal.history;
 
+import io.embeddedcluster.internal.config.JvmSettings;
 import java.util.Map;
 
 /** The setting that switches the history on for all clusters of a run, of every system. */
 public final class HistorySetting {
 
-    /** The name of the setting, and of its system property. */
+    /** The name of the setting. */
     public static final String NAME = "embeddedcluster.history";
 
     private HistorySetting() {}
@@ -13,12 +14,11 @@ public final class HistorySetting {
     /**
      * Returns whether all clusters record their history.
      *
-     * @param settings if they lack the setting, the system property decides
+     * @param settings if they lack the setting, {@link JvmSettings} decides
      * @throws IllegalArgumentException if the setting is neither true nor false
      */
     public static boolean isOn(Map<String, String> settings) {
-        String value =
-                settings.getOrDefault(NAME, System.getProperty(NAME, "false")).strip();
+        String value = JvmSettings.value(NAME, settings).orElse("false");
         if (!value.equals("true") && !value.equals("false")) {
             throw new IllegalArgumentException(NAME + ": \"" + value + "\" (expected: true or false)");
         }

@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.engine.ClusterHandle;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
@@ -20,17 +19,19 @@ public final class ClusterAtFailure extends Exception {
 
     private static final int JOURNAL_LINES = 50;
 
-    /** The seed of each cluster, by the configuration parameter that sets it, and the system properties that configured the run. */
+    /** The seed of each cluster, by the configuration parameter that sets it, and the other settings that configured the run. */
     private final LinkedHashMap<String, String> options = new LinkedHashMap<>();
 
-    private final String repeatCommand;
+    /** The class and the method of the test; empty if they are unknown. */
+    private final String testName;
+
     private String explanation = "";
     private String clusters = "";
     private String files = "";
 
-    private ClusterAtFailure(String repeatCommand) {
+    private ClusterAtFailure(String testName) {
         super(null, null, false, false);
-        this.repeatCommand = repeatCommand;
+        this.testName = testName;
     }
 
     /**
@@ -67,12 +68,12 @@ public final class ClusterAtFailure extends Exception {
         }
         try {
             ClusterAtFailure report = earlier.orElseGet(
-                    () -> new ClusterAtFailure(test.map(RepeatCommand::of).orElse("")));
+                    () -> new ClusterAtFailure(test.map(ClusterAtFailure::name).orElse("")));
             HistoryAtFailure history = HistoryAtFailure.of(cluster, sinceMicros);
             report.clusters += history.report() + story(system, cluster, String.valueOf(failure.getMessage()));
             test.ifPresent(context -> report.addContext(failure, system, cluster, context, sinceMicros));
             report.options.put(seed, Long.toString(cluster.seed()));
-            report.options.putAll(system.parameters().systemProperties());
+            report.options.putAll(system.parameters().ofThisRun());
             Throwable thrown = earlier.isPresent() || test.isEmpty() || system.keepsFailure(test.get())
                     ? failure
                     : history.leading(failure);
@@ -84,6 +85,11 @@ public final class ClusterAtFailure extends Exception {
             failure.addSuppressed(unable);
             return failure;
         }
+    }
+
+    private static String name(ExtensionContext test) {
+        return test.getRequiredTestClass().getName()
+                + test.getTestMethod().map(method -> "#" + method.getName()).orElse("");
     }
 
     private void addContext(
@@ -104,10 +110,8 @@ public final class ClusterAtFailure extends Exception {
 
     @Override
     public String getMessage() {
-        String properties = options.entrySet().stream()
-                .map(option -> "-D" + option.getKey() + "=" + option.getValue())
-                .collect(Collectors.joining(" "));
-        return explanation + "To repeat this run with the same seed: " + repeatCommand + properties + clusters + files;
+        String command = new RepeatCommand(System.getProperties()).of(testName, options);
+        return explanation + "To repeat this run with the same seed: " + command + clusters + files;
     }
 
     /** Leaves out parts that the message of the failure already contains, as after a failed wait or check. */

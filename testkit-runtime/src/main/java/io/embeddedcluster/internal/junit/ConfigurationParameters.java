@@ -1,25 +1,22 @@
 package io.embeddedcluster.internal.junit;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.embeddedcluster.internal.config.JvmSettings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
  * JUnit's configuration parameters of one system: a seed, some numbers that an annotation may leave open, and settings of the system. The
- * parameters come from {@code junit-platform.properties} or from {@code -D}.
+ * parameters come from {@code -D}, from environment variables, or from {@code junit-platform.properties}, in this order.
  */
 public final class ConfigurationParameters {
 
@@ -57,13 +54,12 @@ public final class ConfigurationParameters {
         return seed;
     }
 
-    /** {@return the other parameters that are set as system properties, by name; without them, another run would differ} */
-    Map<String, String> systemProperties() {
+    /** {@return the other parameters that are set outside of the project's files, by name; without them, another run would differ} */
+    Map<String, String> ofThisRun() {
         Map<String, String> properties = new TreeMap<>();
         for (String name : names(settings.get())) {
-            String value = System.getProperty(name);
-            if (value != null && !name.equals(seed)) {
-                properties.put(name, value);
+            if (!name.equals(seed)) {
+                JvmSettings.value(name).ifPresent(value -> properties.put(name, value));
             }
         }
         return properties;
@@ -82,19 +78,33 @@ public final class ConfigurationParameters {
      * @throws ExtensionConfigurationException as for {@link #read}
      */
     public ClusterDefaults readFromJvm() {
-        Properties file = file();
-        return read(name -> Optional.ofNullable(System.getProperty(name, file.getProperty(name))));
+        return read(name -> Optional.empty());
     }
 
     /**
      * Reads the parameters.
      *
-     * @param values returns the value of a parameter, as JUnit's lookup does
-     * @throws ExtensionConfigurationException for a value that is not a number, and for an unknown name in the file or in a system property
+     * @param ofJunit JUnit's lookup, which also has the parameters that an IDE or a build tool gives to JUnit itself
+     * @throws ExtensionConfigurationException for a value that is not a number, for an unknown name, and for a malformed file
      */
-    public ClusterDefaults read(Function<String, Optional<String>> values) {
+    public ClusterDefaults read(Function<String, Optional<String>> ofJunit) {
         Set<String> settingNames = settings.get();
-        requireKnown(names(settingNames));
+        try {
+            PlatformFile file = PlatformFile.read(prefix);
+            requireKnown(names(settingNames), file);
+            return read(
+                    settingNames,
+                    name -> ofJunit.apply(name)
+                            .filter(value -> !file.explains(name, value))
+                            .map(String::strip)
+                            .or(() -> JvmSettings.value(name))
+                            .or(() -> Optional.ofNullable(file.values().get(name))));
+        } catch (IllegalArgumentException e) {
+            throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private ClusterDefaults read(Set<String> settingNames, Function<String, Optional<String>> values) {
         List<String> given = new ArrayList<>();
         Map<String, Integer> read = new HashMap<>();
         for (String number : numbers) {
@@ -122,34 +132,29 @@ public final class ConfigurationParameters {
 
     private static <N extends Number> N parse(String name, String value, Function<String, N> parser) {
         try {
-            return parser.apply(value.strip());
+            return parser.apply(value);
         } catch (NumberFormatException e) {
             throw new ExtensionConfigurationException(name + ": \"" + value + "\" (expected: a number)", e);
         }
     }
 
-    private void requireKnown(Set<String> names) {
-        Stream.concat(System.getProperties().stringPropertyNames().stream(), file().stringPropertyNames().stream())
-                .filter(name -> name.startsWith(prefix) && !names.contains(name))
-                .findFirst()
-                .ifPresent(unknown -> {
-                    throw new ExtensionConfigurationException(
-                            unknown + " is not a parameter (expected: one of " + String.join(", ", names) + ")");
-                });
+    private void requireKnown(Set<String> names, PlatformFile file) {
+        names.forEach(
+                name -> JvmSettings.refuseOtherSpellings(name, file.values().keySet()));
+        requireKnown(prefix, names, file.values().keySet());
+        requireKnown(prefix, names, System.getProperties().stringPropertyNames());
+        requireKnown(
+                JvmSettings.variable(prefix),
+                names.stream().map(JvmSettings::variable).toList(),
+                System.getenv().keySet());
     }
 
-    /** Reads the file itself, because JUnit returns the value of a name, but not the list of names. */
-    private static Properties file() {
-        Properties properties = new Properties();
-        ClassLoader loader = Optional.ofNullable(Thread.currentThread().getContextClassLoader())
-                .orElseGet(ClassLoader::getSystemClassLoader);
-        try (InputStream file = loader.getResourceAsStream("junit-platform.properties")) {
-            if (file != null) {
-                properties.load(file);
+    private static void requireKnown(String prefix, Collection<String> names, Set<String> given) {
+        for (String name : given) {
+            if (name.startsWith(prefix) && !names.contains(name)) {
+                throw new ExtensionConfigurationException(
+                        name + " is not a parameter (expected: one of " + String.join(", ", names) + ")");
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read junit-platform.properties", e);
         }
-        return properties;
     }
 }

@@ -1,17 +1,15 @@
 package io.embeddedcluster.internal.engine.existing;
 
+import io.embeddedcluster.internal.config.PropertiesFile;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.EngineProvider;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -68,20 +66,16 @@ public final class ExistingProvider implements EngineProvider {
     }
 
     private static Map<String, String> clientSettings(@Nullable String file) {
-        Map<String, String> settings = new TreeMap<>();
         if (file == null) {
-            return settings;
+            return new TreeMap<>();
         }
-        Properties properties = new Properties();
-        try (Reader text = Files.newBufferedReader(Path.of(file), StandardCharsets.UTF_8)) {
-            properties.load(text);
+        try {
+            return new TreeMap<>(PropertiesFile.parse(file, Files.readAllBytes(Path.of(file)), name -> true));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     CLIENT_PROPERTIES + ": cannot read " + file
                             + " (expected: a file with the settings of a Kafka client)",
                     e);
         }
-        properties.stringPropertyNames().forEach(name -> settings.put(name, properties.getProperty(name)));
-        return settings;
     }
 }

@@ -18,7 +18,7 @@ public interface EngineProvider {
 
     /**
      * Returns the names of the settings that this engine reads, as in {@code embeddedcluster.kafka.home}. Users set them as system
-     * properties or as JUnit's configuration parameters.
+     * properties, as environment variables or as JUnit's configuration parameters.
      */
     default Set<String> settingNames() {
         return Set.of();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -8,15 +9,14 @@ import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the available engines, and their settings. A setting that is not in the map of the caller comes from the system property of the same
- * name. Threading: any thread.
+ * Finds the available engines, and their settings. A setting that is not in the map of the caller comes from {@link JvmSettings}.
+ * Threading: any thread.
  */
 public final class Engines {
 
@@ -30,7 +30,7 @@ public final class Engines {
 
     /** {@return the name of the engine for clusters that do not name one} */
     public static String defaultName(Map<String, String> settings) {
-        return setting(ENGINE, settings).orElse(EMBEDDED);
+        return JvmSettings.value(ENGINE, settings).orElse(EMBEDDED);
     }
 
     /**
@@ -95,7 +95,8 @@ public final class Engines {
         EngineProvider provider = provider(name, providers);
         Map<String, String> ofEngine = new HashMap<>();
         provider.settingNames()
-                .forEach(setting -> setting(setting, settings).ifPresent(value -> ofEngine.put(setting, value)));
+                .forEach(setting ->
+                        JvmSettings.value(setting, settings).ifPresent(value -> ofEngine.put(setting, value)));
         return provider.start(plan, Map.copyOf(ofEngine));
     }
 
@@ -106,10 +107,6 @@ public final class Engines {
                         + SimilarNames.sorted(name, known) + ")");
             }
         }
-    }
-
-    private static Optional<String> setting(String name, Map<String, String> settings) {
-        return Optional.ofNullable(settings.get(name)).or(() -> Optional.ofNullable(System.getProperty(name)));
     }
 
     private static EngineProvider provider(String name, List<EngineProvider> providers) {

@@ -52,9 +52,8 @@ final class StartCommand implements Callable<Integer> {
         ClusterProgram program = options.program();
         try (RedisCluster redis = builder().start()) {
             List<String> lines = List.of("redis.nodes=" + redis.addresses(), "seed=" + redis.seed());
-            options.obey(program, redis, lines, RedisCommands.of(redis));
+            return options.obey(program, redis, lines, RedisCommands.of(redis));
         }
-        return 0;
     }
 
     private RedisClusterBuilder builder() {

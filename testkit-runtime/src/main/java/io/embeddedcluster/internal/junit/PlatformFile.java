@@ -1,0 +1,68 @@
+package io.embeddedcluster.internal.junit;
+
+import io.embeddedcluster.internal.config.PropertiesFile;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code junit-platform.properties}. The testkit reads this file itself, because JUnit does not list its names, reads it as
+ * Latin-1, and takes a byte order mark for a part of the first name.
+ *
+ * @param values the values as the user has written them
+ * @param ofJunit the values as JUnit reads them
+ */
+record PlatformFile(Map<String, String> values, Properties ofJunit) {
+
+    private static final String NAME = "junit-platform.properties";
+
+    /** The parameters of which the user has been warned. */
+    private static final Set<String> LOST = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Reads the file from the class path of this thread. Without a file, there are no values.
+     *
+     * @param prefix of the names that the caller uses
+     * @throws IllegalArgumentException if the file is malformed
+     */
+    static PlatformFile read(String prefix) {
+        URL file = Optional.ofNullable(Thread.currentThread().getContextClassLoader())
+                .orElseGet(ClassLoader::getSystemClassLoader)
+                .getResource(NAME);
+        if (file == null) {
+            return new PlatformFile(Map.of(), new Properties());
+        }
+        try (InputStream in = file.openStream()) {
+            byte[] content = in.readAllBytes();
+            PlatformFile read = new PlatformFile(
+                    PropertiesFile.parse(file.toString(), content, name -> name.startsWith(prefix)), new Properties());
+            read.ofJunit.load(new ByteArrayInputStream(content));
+            read.warnOfLostParameters(file);
+            return read;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    private void warnOfLostParameters(URL file) {
+        for (String name : values.keySet()) {
+            if (name.startsWith("junit.") && !ofJunit.containsKey(name) && LOST.add(name)) {
+                LoggerFactory.getLogger(PlatformFile.class)
+                        .warn("JUnit ignores {}, because {} begins with a byte order mark", name, file);
+            }
+        }
+    }
+
+    /** {@return whether JUnit would find this value for the name in this file} */
+    boolean explains(String name, String value) {
+        return value.equals(ofJunit.getProperty(name));
+    }
+}
