@@ -8,6 +8,11 @@ public final class SpringClusterOwner extends SpringOwner<KafkaHandle> implement
 
     /** Called by the extension. */
     public SpringClusterOwner() {
-        super(KafkaSpringSystem.KAFKA, "EmbeddedCluster");
+        super("EmbeddedCluster");
+    }
+
+    @Override
+    SpringSystem<KafkaHandle> system() {
+        return KafkaSpringSystem.KAFKA;
     }
 }

@@ -23,17 +23,27 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  */
 abstract class SpringOwner<C extends ClusterHandle> implements ClusterOwner<C> {
 
-    private final SpringSystem<C> system;
+    /** A project can have this module without Spring's test support, for example through a shared parent. */
+    private static final boolean HAS_SPRING_TEST = SpringOwner.class
+                    .getClassLoader()
+                    .getResource("org/springframework/test/context/junit/jupiter/SpringExtension.class")
+            != null;
+
     private final String annotation;
 
     /** @param annotation the name of the annotation that asks for a cluster */
-    SpringOwner(SpringSystem<C> system, String annotation) {
-        this.system = system;
+    SpringOwner(String annotation) {
         this.annotation = annotation;
     }
 
+    /** {@return the system; its class needs Spring, so only a Spring test may load it} */
+    abstract SpringSystem<C> system();
+
     @Override
     public final boolean owns(ExtensionContext test) {
+        if (!HAS_SPRING_TEST) {
+            return false;
+        }
         Optional<ExtensionContext> place = Optional.of(test);
         while (place.isPresent()) {
             if (isOfSpring(place.get())) {
@@ -73,12 +83,12 @@ abstract class SpringOwner<C extends ClusterHandle> implements ClusterOwner<C> {
     @Override
     public final StoredCluster<C> cluster(ExtensionContext test) {
         ApplicationContext context = SpringExtension.getApplicationContext(test);
-        ClusterBeans.find(context, system)
+        ClusterBeans.find(context, system())
                 .orElseThrow(() -> new ExtensionConfigurationException("Spring's application context for "
                         + test.getRequiredTestClass().getName() + " has no cluster (expected: @" + annotation
                         + " on that class)"))
                 .keepApplicationRunning();
-        return ClusterBeans.require(context, system);
+        return ClusterBeans.require(context, system());
     }
 
     @Override

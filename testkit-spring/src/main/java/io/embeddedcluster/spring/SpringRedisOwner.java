@@ -8,6 +8,11 @@ public final class SpringRedisOwner extends SpringOwner<RedisCluster> implements
 
     /** Called by the extension. */
     public SpringRedisOwner() {
-        super(RedisSpringSystem.REDIS, "EmbeddedRedis");
+        super("EmbeddedRedis");
+    }
+
+    @Override
+    SpringSystem<RedisCluster> system() {
+        return RedisSpringSystem.REDIS;
     }
 }

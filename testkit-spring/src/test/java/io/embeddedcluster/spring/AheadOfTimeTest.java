@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -29,6 +30,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.aot.TestContextAotGenerator;
 
 /** Spring can write the beans of a test's application context as code, as it does for native images. The cluster still starts. */
+@Tag("slow")
 class AheadOfTimeTest {
 
     @SpringBootTest(classes = Shop.class)

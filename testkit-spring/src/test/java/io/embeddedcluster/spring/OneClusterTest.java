@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -38,6 +39,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** A test and its application use the same cluster, or an exception says why they cannot. */
 @Isolated("its test cases close contexts in Spring's cache, which all classes of a JVM share")
+@Tag("versions")
 class OneClusterTest {
 
     private static final Set<Cluster> SEEN = new CopyOnWriteArraySet<>();

@@ -5,6 +5,7 @@ import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.junit5.User;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -15,6 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest;
         topics = @Topic(name = "orders"),
         security = SecurityProtocol.SASL_SSL,
         users = @User(name = "shop", password = "secret"))
+@Tag("versions")
 class SecuredShopTest {
 
     @Autowired

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -37,6 +38,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** Checks which application gets which cluster, when both are closed, and what Spring and the extension inject into a test. */
 @Isolated("its test cases close contexts in Spring's cache, which all classes of a JVM share")
+@Tag("versions")
 class SpringTest {
 
     /** The clusters of the test cases, in the order of their use. */

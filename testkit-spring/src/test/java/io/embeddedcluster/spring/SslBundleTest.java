@@ -6,6 +6,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ssl.SslBundle;
@@ -24,6 +25,7 @@ import org.springframework.kafka.core.ProducerFactory;
             "spring.ssl.bundle.jks.kafka.truststore.location=file:/production/truststore.jks"
         })
 @EmbeddedCluster(topics = @Topic(name = "orders"), security = SecurityProtocol.SSL)
+@Tag("versions")
 class SslBundleTest {
 
     @Autowired
