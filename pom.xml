@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.embeddedcluster</groupId>
@@ -18,6 +19,21 @@
     </license>
   </licenses>
 
+  <!-- The profile "release" demands these values. The POMs of other builds leave them out. -->
+  <url>${release.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false"
+       child.scm.developerConnection.inherit.append.path="false">
+    <url>${release.url}</url>
+    <connection>scm:git:${release.url}</connection>
+    <developerConnection>scm:git:${release.url}</developerConnection>
+  </scm>
+  <developers>
+    <developer>
+      <name>${release.developer}</name>
+      <url>${release.url}</url>
+    </developer>
+  </developers>
+
   <!-- The profiles "checked" and "all" add the others. -->
   <modules>
     <module>build-support/testkit-codegen</module>
@@ -31,6 +47,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Switched on again in what is published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- What a published POM does with the address and the developer of the project. -->
+    <published.origin>remove</published.origin>
 
     <!-- The message schemas that the wire codec is generated from. Independent of any client that a user runs. -->
     <kafka.schema.version>4.4.0</kafka.schema.version>
@@ -78,8 +96,8 @@
     <!-- Switched off where the tests run against a newer Netty or JUnit, whose deprecations are not ours to mend. -->
     <build.failOnWarning>true</build.failOnWarning>
     <test.jvm>${java.home}/bin/java</test.jvm>
-    <!-- CI runs the simulations with many seeds too. -->
-    <test.excludedGroups>soak,seeds,redis-server,browser</test.excludedGroups>
+    <!-- These tests take long, or need more than a JDK. CONTRIBUTING.md says which stage of .ci/run has them. -->
+    <test.excludedGroups>slow,simulation,seeds,soak,redis-server,browser,python</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
     <test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
     <!-- So many test classes run at a time. -->
@@ -491,6 +509,10 @@
             <pomElements>
               <repositories>remove</repositories>
               <properties>remove</properties>
+              <distributionManagement>remove</distributionManagement>
+              <url>${published.origin}</url>
+              <scm>${published.origin}</scm>
+              <developers>${published.origin}</developers>
             </pomElements>
           </configuration>
           <executions>
@@ -657,6 +679,71 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- "mvn deploy -Prelease" fills target/release with all that Maven Central demands. See CONTRIBUTING.md. -->
+      <id>release</id>
+      <properties>
+        <published.origin>resolve</published.origin>
+        <maven.install.skip>true</maven.install.skip>
+      </properties>
+      <distributionManagement>
+        <repository>
+          <id>release</id>
+          <url>file://${maven.multiModuleProjectDirectory}/target/release</url>
+        </repository>
+      </distributionManagement>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>given-at-release-time</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>release.url</property>
+                      <regex>https://.+</regex>
+                      <message>-Drelease.url is missing (expected: the https address of the project's Git repository)</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer</property>
+                      <message>-Drelease.developer is missing (expected: the name of the publisher)</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>gpg.keyname</property>
+                      <message>-Dgpg.keyname is missing (expected: the id of the key that signs the release)</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>signatures</id>
+                <!-- In the phase "verify", this step would come before the jars with sources and Javadoc. -->
+                <phase>install</phase>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>

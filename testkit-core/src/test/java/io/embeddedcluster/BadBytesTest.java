@@ -19,6 +19,7 @@ import java.util.Random;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * each kind of node.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("versions")
 class BadBytesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * through its threads nor through objects that other threads store.
  */
 @Isolated("it compares the threads of this JVM")
+@Tag("versions")
 class ClassLoaderTest {
 
     /**
@@ -31,7 +33,7 @@ class ClassLoaderTest {
     void aClosedClusterLeavesItsClassesToTheGarbageCollector() throws Exception {
         assertThat(OtherJvm.run(
                         UseAndForget.class, List.of(), "-XX:SoftRefLRUPolicyMSPerMB=0", "-Dio.netty.jfr.enabled=false"))
-                .endsWith("classes are unloaded, threads that are left: []\n");
+                .endsWith("classes are unloaded, threads that are left: []" + System.lineSeparator());
     }
 
     /** Uses a cluster in another class loader, and waits until its classes are garbage-collected. */

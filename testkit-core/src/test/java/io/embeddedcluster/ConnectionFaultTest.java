@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fixture.IgnoredClients;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -21,11 +22,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
 /** Clients connect to a broker that refuses or ignores them, or that has disappeared without closing its connections. */
 @Timeout(60)
+@Tag("portable")
 class ConnectionFaultTest {
 
     private static final int SOON_MILLIS = 300;
@@ -77,7 +81,7 @@ class ConnectionFaultTest {
                 assertThat(refused.timesFired()).isOne();
                 ignored = clients.ignoredBy(broker);
             }
-            assertThatThrownBy(ConnectionFaultTest::connect).isInstanceOf(SocketTimeoutException.class);
+            IgnoredClients.assertIgnored(ConnectionFaultTest::connect);
 
             ignored.close();
             connect().close();
@@ -100,6 +104,10 @@ class ConnectionFaultTest {
 
     /** A half-open connection: a machine that has lost power cannot reset its connections. */
     @Test
+    @DisabledIfEnvironmentVariable(
+            named = "WINEHOMEDIR",
+            matches = ".*",
+            disabledReason = "Wine shows a reset as a close")
     void aClientBehindASplitDoesNotNoticeTheDeathOfABroker() throws Exception {
         try (Socket socket = connect()) {
             awaitAnswer(socket);

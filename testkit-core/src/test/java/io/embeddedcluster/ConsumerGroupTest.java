@@ -20,6 +20,7 @@ import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -199,6 +200,7 @@ class ConsumerGroupTest extends ConsumerGroupTestCases {
 
     /** KIP-848: an application changes to the new protocol and back, one instance after the other. */
     @Test
+    @Tag("slow")
     void aGroupChangesItsProtocolWhileItWorks() throws Exception {
         List<String> protocols = List.of("classic", "classic", "consumer", "consumer", "classic", "classic");
         Set<String> read = new TreeSet<>();

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -34,6 +35,9 @@ import org.junit.jupiter.api.Timeout;
 abstract class ConsumerGroupTestCases {
 
     static final int PARTITIONS = 4;
+
+    /** A test that waits for this time does not end. */
+    private static final int FOR_EVER_MILLIS = Integer.MAX_VALUE;
 
     private final String protocol;
     Cluster cluster;
@@ -280,16 +284,16 @@ abstract class ConsumerGroupTestCases {
     @Test
     void aConsumerThatClosesDoesNotWaitForRecords() throws Exception {
         produce("read-up", 0, 1);
-        KafkaConsumer<String, String> consumer = consumer("closers", Map.of("fetch.max.wait.ms", 25_000));
+        KafkaConsumer<String, String> consumer = consumer(
+                "closers", Map.of("fetch.max.wait.ms", FOR_EVER_MILLIS, "request.timeout.ms", FOR_EVER_MILLIS));
         consumer.subscribe(List.of("read-up"));
         await().pollInSameThread()
                 .until(() -> !consumer.poll(Duration.ofMillis(10)).isEmpty());
         consumer.poll(Duration.ofMillis(100)); // sends another fetch, for which there are no records
 
-        long begun = System.nanoTime();
-        consumer.close();
+        consumer.close(CloseOptions.timeout(Duration.ofMillis(FOR_EVER_MILLIS)));
 
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(12));
+        assertThat(cluster.group("closers").members()).isEmpty();
     }
 
     KafkaConsumer<String, String> consumer(String group, Map<String, Object> more) {

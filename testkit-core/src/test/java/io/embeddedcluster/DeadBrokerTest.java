@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.history.JournalEntry;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ensemble notices a dead broker: at once if its process has ended, and otherwise after the session timeout. */
+@Tag("portable")
 class DeadBrokerTest {
 
     private static final String BY_ITS_END = "ended=broker-1";

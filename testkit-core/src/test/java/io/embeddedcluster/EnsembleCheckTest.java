@@ -2,7 +2,6 @@ package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
@@ -13,7 +12,6 @@ import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
 import io.embeddedcluster.internal.zookeeper.StateEditor;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,9 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** The check of an ensemble finds lost writes, and nodes with different data. */
 class EnsembleCheckTest {
-
-    /** How long a check waits for nodes to catch up. */
-    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(10);
 
     @Test
     void ensembleThatHasLostItsLeaderUnderWritesIsInOrder() throws Exception {
@@ -57,8 +52,10 @@ class EnsembleCheckTest {
             writer.start();
             try {
                 for (int i = 0; i < 5; i++) {
-                    assertTimeout(SETTLE_TIMEOUT.dividedBy(2), cluster::check);
+                    cluster.check();
                 }
+                assertThat(cluster.journal().entries())
+                        .noneMatch(entry -> entry.kind().equals("check-timed-out"));
                 assertThat(writer.isAlive())
                         .as("there were writes all the while")
                         .isTrue();

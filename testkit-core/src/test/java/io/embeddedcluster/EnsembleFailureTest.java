@@ -21,11 +21,13 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** While quorum nodes die, the ZooKeeper client loses no acknowledged data, and the brokers continue. */
+@Tag("slow")
 class EnsembleFailureTest {
 
     @Test

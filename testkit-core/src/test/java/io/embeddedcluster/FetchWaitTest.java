@@ -21,7 +21,9 @@ class FetchWaitTest {
     private static final int RECORD_BYTES = 100_000;
     private static final int RECORD_COUNT = 40;
     private static final int RECORDS_OF_A_SEGMENT = 4;
-    private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+    /** A fetch that waits does not end within this test. */
+    private static final String FOR_EVER_MILLIS = String.valueOf(Integer.MAX_VALUE);
 
     @Test
     void aFetchWaitsForMoreOnlyInTheLastSegment() {
@@ -31,19 +33,20 @@ class FetchWaitTest {
             produce(cluster);
             Properties properties = cluster.clientProperties();
             properties.setProperty("fetch.min.bytes", String.valueOf(100 * RECORD_BYTES));
-            properties.setProperty("fetch.max.wait.ms", String.valueOf(MAX_WAIT.toMillis()));
-            long startNanos = System.nanoTime();
-            int count = 0;
+            properties.setProperty("fetch.max.wait.ms", FOR_EVER_MILLIS);
+            properties.setProperty("request.timeout.ms", FOR_EVER_MILLIS);
             try (KafkaConsumer<byte[], byte[]> consumer =
                     new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
                 List<TopicPartition> partitions = List.of(new TopicPartition("orders", 0));
                 consumer.assign(partitions);
                 consumer.seekToBeginning(partitions);
+                int count = 0;
                 while (count < RECORD_COUNT - RECORDS_OF_A_SEGMENT) {
-                    count += consumer.poll(MAX_WAIT.multipliedBy(2)).count();
+                    count += consumer.poll(Duration.ofSeconds(1)).count();
                 }
-                // The consumer reads nine segments. Without the rule, it would wait for each of them.
-                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(MAX_WAIT.multipliedBy(4));
+                // The consumer has read nine segments at once, and now waits in the tenth.
+                assertThat(count + consumer.poll(Duration.ofMillis(100)).count())
+                        .isEqualTo(RECORD_COUNT - RECORDS_OF_A_SEGMENT);
             }
         }
     }

@@ -10,9 +10,11 @@ import java.util.Properties;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The heap that records on three replicas need. The cluster has a JVM of its own, so that other tests do not count. */
+@Tag("slow")
 class HeapOfRecordsTest {
 
     private static final int RECORD_BYTES = 1_000;

@@ -22,11 +22,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Kafka's producer and the brokers use links that are cut, slow or reset. */
 @Timeout(60)
+@Tag("portable")
 class LinkFaultTest {
 
     private static final String TOPIC = "orders";

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
+import io.embeddedcluster.fixture.IgnoredClients;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import io.embeddedcluster.internal.kafka.fixture.RawRequest;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
@@ -27,7 +28,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +53,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -286,6 +287,10 @@ class ListenersTest {
 
     @ParameterizedTest
     @EnumSource
+    @DisabledIfEnvironmentVariable(
+            named = "WINEHOMEDIR",
+            matches = ".*",
+            disabledReason = "Wine shows a reset as a close")
     void faultsOfConnectionsAndRequestsReachEachListener(SecurityProtocol protocol) throws Exception {
         Broker leader = cluster.leaderOf("orders", 0);
         String address = address(protocol, leader.id());
@@ -296,7 +301,7 @@ class ListenersTest {
         assertThatThrownBy(() -> connect(address)).isInstanceOf(ConnectException.class);
         refused.close();
         Fault ignored = clients.ignoredBy(leader);
-        assertThatThrownBy(() -> connect(address)).isInstanceOf(SocketTimeoutException.class);
+        IgnoredClients.assertIgnored(() -> connect(address));
         ignored.close();
 
         try (Socket socket = connect(address)) {

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * JVM. The build runs this with Netty's highest level of leak detection, which writes to the log.
  */
 @Isolated("it counts the threads and the memory of this JVM")
+@Tag("slow")
 class ManyClustersTest {
 
     private static final int CLUSTERS = 100;

@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The users of a cluster whose brokers ask for certificates. {@code TlsParityTest} compares the answers of brokers with Kafka's. */
+@Tag("portable")
 class MutualTlsTest {
 
     private static final String RULES = "ssl.principal.mapping.rules";

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * <p>Method: an idempotent producer with acks=all sends records with keys to a topic with three replicas. Meanwhile, the test takes away
  * the leader ten times and brings it back. Then a consumer reads everything, and the cluster checks itself.
  */
+@Tag("slow")
 class NoAcknowledgedRecordIsLostTest {
 
     private static final String TOPIC = "orders";

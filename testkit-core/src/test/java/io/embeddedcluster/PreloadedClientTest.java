@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.fixture.OtherJvm;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The classes that the first cluster of a JVM loads. */
+@Tag("slow")
 class PreloadedClientTest {
 
     private static final String CLIENT = "] org.apache.kafka.";

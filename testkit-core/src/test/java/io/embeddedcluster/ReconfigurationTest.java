@@ -24,10 +24,12 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** ZooKeeper's administration client adds, removes and changes members of the ensemble. */
 @SuppressWarnings("try") // close() can throw an InterruptedException, but no thread interrupts this one
+@Tag("slow")
 class ReconfigurationTest {
 
     private static final List<ACL> OPEN = Arrays.asList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));

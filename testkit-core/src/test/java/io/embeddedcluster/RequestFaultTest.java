@@ -40,12 +40,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
 /** Faults that affect single requests of Kafka's clients, or their responses. */
 @Timeout(60)
+@Tag("versions")
 class RequestFaultTest {
 
     private static final Duration SOON = Duration.ofMillis(300);

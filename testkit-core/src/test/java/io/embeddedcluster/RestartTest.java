@@ -10,9 +10,11 @@ import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stopped node refuses connections, and can use its port again at once. */
+@Tag("portable")
 class RestartTest {
 
     private static final int ROUNDS = 20;

@@ -14,9 +14,11 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Containers and TTL znodes are deleted, even if another server has become the leader. */
+@Tag("portable")
 class ShortLivedZnodesTest {
 
     private static final List<ACL> OPEN = Arrays.asList(new ACL(31, new Id("world", "anyone")));

@@ -31,6 +31,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>Method: a cluster in a separate process with a heap of 512 MB, and clients that together ask for more than that.
  */
 @Timeout(120)
+@Tag("slow")
 class SmallHeapTest {
 
     private static final int HEAP_MEGABYTES = 512;

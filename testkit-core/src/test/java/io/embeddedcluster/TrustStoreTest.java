@@ -20,9 +20,11 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** TLS and plaintext on the port of a quorum node. */
+@Tag("portable")
 class TrustStoreTest {
 
     private static final byte[] WORD = {'r', 'u', 'o', 'k'};

@@ -126,7 +126,6 @@ class ReferenceTest {
 
                 This page lists everything that the servers and the faults can do.
                 [Divergence](divergence.md) lists the differences from the real servers.
-                `ReferenceTest` generates this page from the code.
 
                 - [Kafka's API](#kafkas-api)
                 - [ZooKeeper's operations](#zookeepers-operations)

@@ -3,9 +3,9 @@ package io.embeddedcluster.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -16,14 +16,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the documents of the repository. Each block of Java follows a comment {@code <!-- region: file#tag -->}, and equals the region
- * with this tag in a file that is compiled and tested.
+ * with this tag in a file that is compiled and tested. {@code -Dregions.rewrite} copies the regions and their imports into the documents.
  */
 class RepositoryTidyTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
-    private static final Pattern JAVA_BLOCK =
-            Pattern.compile("(?:<!-- region: (\\S+)#(\\S+) -->\\n)?```java\\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern JAVA_BLOCK = Pattern.compile(
+            "(?:<!-- region: (\\S+)#(\\S+) -->\\n)?```java\\n.*?```\\n(?:\\n<details><summary>Imports.*?</details>\\n)?",
+            Pattern.DOTALL);
 
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?://)([^)#]*)(?:#([^)]*))?\\)");
 
@@ -31,32 +32,44 @@ class RepositoryTidyTest {
 
     private static final Pattern HEADING = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
 
+    /** The numbers of tests that have run, that have passed, and that have not run. */
+    private static final Pattern ALL_APACHE_TESTS =
+            Pattern.compile("\\*\\*All\\*\\* \\| (\\d+) \\| (\\d+) \\| \\d+ \\| (\\d+)");
+
     private static List<MatchResult> matches(Pattern pattern, String text) {
         return pattern.matcher(text).results().toList();
     }
 
     @Test
-    void javaInDocumentsIsARegionOfWhatIsCompiled() throws IOException {
-        List<MatchResult> blocks = new ArrayList<>();
+    void javaInDocumentsIsARegionOfWhatIsCompiledWithItsImports() throws IOException {
+        int blockCount = 0;
         for (Path document : documents()) {
-            blocks.addAll(matches(JAVA_BLOCK, Files.readString(document)));
+            String text = Files.readString(document);
+            StringBuilder expected = new StringBuilder();
+            Matcher block = JAVA_BLOCK.matcher(text);
+            for (; block.find(); blockCount++) {
+                assertThat(block.group(1))
+                        .as("region of the block\n%s", block.group())
+                        .isNotNull();
+                String markdown = new CodeRegion(REPOSITORY, block.group(1), block.group(2)).asMarkdown();
+                block.appendReplacement(expected, Matcher.quoteReplacement(markdown));
+            }
+            block.appendTail(expected);
+            if (Boolean.getBoolean("regions.rewrite")) {
+                Files.writeString(document, expected);
+            }
+            assertThat(document).content(StandardCharsets.UTF_8).isEqualTo(expected.toString());
         }
-        assertThat(blocks).isNotEmpty();
-        for (MatchResult block : blocks) {
-            assertThat(block.group(1))
-                    .as("region of the block\n%s", block.group(3))
-                    .isNotNull();
-            assertThat(block.group(3)).isEqualTo(region(REPOSITORY.resolve(block.group(1)), block.group(2)));
-        }
+        assertThat(blockCount).isPositive();
     }
 
-    private static String region(Path file, String tag) throws IOException {
-        Matcher matcher = Pattern.compile(
-                        "// tag::" + Pattern.quote(tag) + "\\[]\\n(.*?)// end::" + Pattern.quote(tag) + "\\[]",
-                        Pattern.DOTALL)
-                .matcher(Files.readString(file));
-        assertThat(matcher.find()).as("region %s in %s", tag, file).isTrue();
-        return matcher.group(1).stripIndent();
+    @Test
+    void theReadmeCountsApachesTestsAsTheirPageDoes() throws IOException {
+        String page = Files.readString(REPOSITORY.resolve("docs/apache-tests.md"));
+        MatchResult all = matches(ALL_APACHE_TESTS, page).get(0);
+
+        assertThat(Files.readString(REPOSITORY.resolve("README.md")).replace(",", ""))
+                .contains(all.group(2) + " of the " + all.group(1), all.group(3) + " further tests");
     }
 
     @Test

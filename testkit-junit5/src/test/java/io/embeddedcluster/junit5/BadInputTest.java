@@ -1,6 +1,7 @@
 package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.embeddedcluster.Cluster;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -58,6 +60,7 @@ class BadInputTest {
     @Test
     void clusterThatCannotBeIsRefusedAndNothingIsLeft() {
         assertEachIsRefused(ClusterTestCase.class);
+        assumeFalse(OS.WINDOWS.isCurrentOs(), "the JVM does not count open files on Windows");
         long before = openFiles();
         assertEachIsRefused(ClusterTestCase.class);
         assertThat(openFiles()).as("files and sockets").isLessThanOrEqualTo(before);

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.Event;
 
 /** A chaos test runs several times under faults, and says how to repeat a run that failed. */
+@Tag("versions")
 class ChaosTestTest {
 
     private static final AtomicInteger RUNS = new AtomicInteger();

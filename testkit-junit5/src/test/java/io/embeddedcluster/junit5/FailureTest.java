@@ -32,10 +32,13 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +46,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** Checks the report below the stack trace of a failed test. */
 @Isolated("it sets system properties")
+@Tag("portable")
 class FailureTest {
 
     private static String printed(Throwable failure) {
@@ -69,6 +73,7 @@ class FailureTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "RepeatCommandTest has the quotes of Windows")
     void underMavenItNamesTheCommandThatRepeatsTheTest() {
         String ofSurefire = "surefire.test.class.path";
         String before = System.getProperty(ofSurefire);

@@ -15,11 +15,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.opentest4j.AssertionFailedError;
 
 /** With a history, the failure of a test begins with its cause. */
+@Tag("portable")
 class HistoryFailureTest {
 
     private static final String FINDING = "producer shop sent \"a coat\" to orders-0 twice";

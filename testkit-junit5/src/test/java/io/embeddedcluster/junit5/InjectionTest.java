@@ -35,10 +35,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Checks which objects the extension injects at which places, that they work, and that they are closed. */
+@Tag("versions")
 class InjectionTest {
 
     private static final List<KafkaProducer<String, String>> PRODUCERS = new CopyOnWriteArrayList<>();

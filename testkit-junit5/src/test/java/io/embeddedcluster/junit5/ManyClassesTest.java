@@ -18,6 +18,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs many test classes, four at a time. Each class has a cluster of three brokers and three quorum nodes. */
@@ -34,6 +36,7 @@ class ManyClassesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the JVM does not count open files on Windows")
     void eachClassHasItsOwnClusterAndNothingIsLeft(TestReporter reporter) {
         run(OwnTestCase.class, 4, reporter); // loads classes that later runs use again
         long before = openFiles();

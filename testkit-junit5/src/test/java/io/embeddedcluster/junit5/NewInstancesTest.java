@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
  * The constructor and the marked fields of a test instance use the cluster of the test. JUnit before 5.12 does not say for which test it
  * creates an instance, so the extension refuses such a test.
  */
+@Tag("versions")
 class NewInstancesTest {
 
     private static final boolean SAYS_WHICH_TEST = ReflectionSupport.tryToLoadClass(

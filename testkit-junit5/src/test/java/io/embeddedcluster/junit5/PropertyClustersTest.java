@@ -48,7 +48,8 @@ class PropertyClustersTest {
         return results.allEvents().reportingEntryPublished().stream()
                 .map(event -> event.getRequiredPayload(ReportEntry.class).getKeyValuePairs())
                 .flatMap(entry -> entry.values().stream())
-                .collect(Collectors.joining());
+                .collect(Collectors.joining())
+                .replace(System.lineSeparator(), "\n");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** A chaos test that fails is run again with fewer faults, and the smallest schedule is printed as code. */
+@Tag("versions")
 class ShrinkingTest {
 
     private static final Set<Object> CLUSTERS_AND_INSTANCES = ConcurrentHashMap.newKeySet();

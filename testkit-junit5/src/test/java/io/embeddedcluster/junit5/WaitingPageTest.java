@@ -5,12 +5,14 @@ import static io.embeddedcluster.fault.KafkaRequest.HEARTBEAT;
 import static io.embeddedcluster.fault.KafkaRequest.METADATA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
+import io.embeddedcluster.internal.host.live.PortReservation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -234,6 +236,7 @@ class WaitingPageTest {
 
     @Test
     void whoIsIgnoredSoonGivesUpTheConnection(Cluster cluster) {
+        assumeFalse(PortReservation.isPortable(), "on this system, an ignored connection opens");
         Broker broker = cluster.broker(1);
         Fault ignored = cluster.faults().clients().ignoredBy(broker);
         try (KafkaConsumer<String, String> hasty = consumer(broker, "100");

@@ -7,12 +7,14 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisClusterException;
 
 /** Jedis with its defaults, in a cluster with faults. */
+@Tag("portable")
 class JedisClusterTest {
 
     @Test

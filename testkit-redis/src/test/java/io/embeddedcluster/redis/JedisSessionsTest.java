@@ -11,6 +11,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -22,6 +23,7 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.Transaction;
 
 /** Jedis runs transactions, and exchanges messages, as with a real server. */
+@Tag("versions")
 class JedisSessionsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -20,11 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lettuce in a cluster with faults, with and without the refresh of its topology. */
 @SuppressWarnings(
         "deprecation") // Lettuce 7 has the triggers on by default, and deprecates the method that turns them on.
+@Tag("slow")
+@Tag("versions")
 class LettuceClusterTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
@@ -14,6 +15,7 @@ import org.redisson.config.Config;
 import org.redisson.config.ConstantDelay;
 
 /** Redisson's maps and locks go on when a master dies, comes back, or is cut off. */
+@Tag("slow")
 class RedissonClusterTest {
 
     private static final int SCAN_INTERVAL_MILLIS = 200;

@@ -11,7 +11,7 @@ final class JournalKinds {
             new TreeSet<>(List.of("""
             access-refused acl-created acl-deleted
             append-failed batch-refused broker-id-taken broker-registered broker-serving broker-stopped
-            broker-stopping client-closed client-held client-refused client-reset connection-closed
+            broker-stopping check-timed-out client-closed client-held client-refused client-reset connection-closed
             connection-refused connection-reset container-expired controller-elected controller-resigned
             coordinator-began defect disk-sync-failed fault fault-fired fetcher-disconnected follower-append-refused
             follower-began group-rebalanced heal isr-changed kill leader-began leader-elected leader-ended

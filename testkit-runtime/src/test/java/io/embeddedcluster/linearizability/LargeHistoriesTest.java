@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Long histories of concurrent clients get a result. */
+@Tag("slow")
 class LargeHistoriesTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

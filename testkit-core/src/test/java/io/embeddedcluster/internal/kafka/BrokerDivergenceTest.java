@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
 /** Rows of {@code docs/divergence.md} about brokers that no other test checks. */
 class BrokerDivergenceTest {
@@ -30,6 +31,10 @@ class BrokerDivergenceTest {
 
     /** A machine without power sends nothing, so its clients would wait until their own timeout. */
     @Test
+    @DisabledIfEnvironmentVariable(
+            named = "WINEHOMEDIR",
+            matches = ".*",
+            disabledReason = "Wine shows a reset as a close")
     void aBrokerThatLosesPowerResetsItsConnectionsButAPausedOneDoesNot() throws Exception {
         try (BrokerCluster cluster = new BrokerCluster(1, 1, Map.of());
                 Socket client = new Socket(InetAddress.getLoopbackAddress(), cluster.port(1))) {

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -103,7 +104,7 @@ class MainTest {
         int status = Integer.parseInt(parts[1].substring(0, 1));
 
         assertThat(run(parts[0].split(" "))).isEqualTo(status);
-        assertThat(err.toString()).startsWith(parts[1].substring(2));
+        assertThat(err.toString().replace(File.separatorChar, '/')).startsWith(parts[1].substring(2));
     }
 
     @Test

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>More runs, with the faults in another order: {@code -Dtest.excludedGroups= -Dquorum.live.seeds=1-40}. A seed does not
  * repeat the exact run.
  */
+@Tag("slow")
 class LiveHistoryTest {
 
     private static final List<OpCode> OPERATIONS = List.of(

@@ -21,11 +21,13 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** When servers fail, an application with the unmodified Java client keeps its session and every acknowledged write. */
 @Timeout(90)
+@Tag("slow")
 class QuorumFailureTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);

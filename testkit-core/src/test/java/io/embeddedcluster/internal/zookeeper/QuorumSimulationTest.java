@@ -64,6 +64,12 @@ class QuorumSimulationTest {
     }
 
     @Test
+    @Tag("simulation")
+    void guaranteesHoldForAFewSeeds() {
+        new SeedRange(0, SEEDS / 50).forEach(QuorumSimulationTest::run);
+    }
+
+    @Test
     @Tag("soak")
     void guaranteesHoldForManyMoreSeeds() {
         SeedRange.of("quorum.seeds", SEEDS, 3_000).forEachInParallel(QuorumSimulationTest::run);

@@ -21,9 +21,11 @@ import org.apache.zookeeper.ZooKeeper;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Java client with servers that have no quorum. */
+@Tag("slow")
 class ReadOnlyServerTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

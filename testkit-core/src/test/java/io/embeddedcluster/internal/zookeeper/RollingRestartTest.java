@@ -4,12 +4,14 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.zookeeper.fixture.LiveEnsemble;
 import io.embeddedcluster.internal.zookeeper.fixture.Load;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All servers of an ensemble restart one after the other under load. No acknowledged write and no session is lost. */
 @Timeout(90)
+@Tag("slow")
 class RollingRestartTest {
 
     @ParameterizedTest

@@ -6,9 +6,11 @@ import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No acknowledged order is lost if the leader of a partition dies. */
+@Tag("portable")
 // tag::readme[]
 @EmbeddedCluster(
         brokers = 3,

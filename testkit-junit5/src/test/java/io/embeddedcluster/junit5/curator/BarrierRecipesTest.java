@@ -26,10 +26,12 @@ import org.apache.curator.framework.recipes.barriers.DistributedDoubleBarrier;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No client passes a barrier too early, and all clients pass it in the end, although the quorum leader is killed. */
 @EmbeddedCluster(brokers = 0, quorum = 3)
+@Tag("slow")
 class BarrierRecipesTest {
 
     private final Queue<Thread> working = new ConcurrentLinkedQueue<>();

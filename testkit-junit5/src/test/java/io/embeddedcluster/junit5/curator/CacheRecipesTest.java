@@ -29,10 +29,12 @@ import org.apache.curator.framework.recipes.cache.PathChildrenCache;
 import org.apache.curator.framework.recipes.cache.TreeCache;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After many random changes, a cache equals the tree, although the quorum leader was killed and the cache's client lost its session. */
 @EmbeddedCluster(brokers = 0, quorum = 3)
+@Tag("slow")
 class CacheRecipesTest {
 
     private static final int CHANGES = 150;

@@ -26,10 +26,12 @@ import org.apache.curator.utils.ZookeeperFactory;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the connection states that Curator reports when a test disturbs its session. */
 @EmbeddedCluster(brokers = 0, quorum = 3)
+@Tag("slow")
 class ConnectionStatesTest {
 
     /** The states that a client has reported, in order. The state of the first connection is left out, because it may come late. */

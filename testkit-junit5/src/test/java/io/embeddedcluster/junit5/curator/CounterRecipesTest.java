@@ -24,6 +24,7 @@ import org.apache.curator.framework.recipes.atomic.PromotedToLock;
 import org.apache.curator.framework.recipes.shared.SharedCount;
 import org.apache.curator.framework.recipes.shared.VersionedValue;
 import org.apache.curator.retry.RetryNTimes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * number may be higher than the number of successes, but never lower.
  */
 @EmbeddedCluster(brokers = 0, quorum = 3)
+@Tag("slow")
 class CounterRecipesTest {
 
     private static final int STEPS = 20;

@@ -24,6 +24,7 @@ import org.apache.curator.framework.recipes.locks.Lease;
 import org.apache.curator.framework.recipes.locks.Revoker;
 import org.apache.curator.framework.recipes.shared.SharedCount;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * keep their locks.
  */
 @EmbeddedCluster(brokers = 0, quorum = 3)
+@Tag("slow")
 class LockRecipesTest {
 
     private static final int STEPS = 15;

@@ -23,10 +23,12 @@ import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
 import org.apache.curator.x.discovery.ServiceInstance;
 import org.apache.curator.x.discovery.ServiceProvider;
 import org.apache.zookeeper.CreateMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The znode of a group member stays while the quorum leader is killed, and comes back after the member's session was lost. */
 @EmbeddedCluster(brokers = 0, quorum = 3)
+@Tag("slow")
 class NodeRecipesTest {
 
     private static Session session(Cluster cluster, CuratorFramework client) throws Exception {

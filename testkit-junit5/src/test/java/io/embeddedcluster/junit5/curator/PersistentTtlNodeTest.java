@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.nodes.PersistentTtlNode;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A znode with a time to live stays as long as a client touches it, even while the quorum leader is killed. Then it is deleted. */
 @EmbeddedCluster(brokers = 0, quorum = 3, quorumConfig = "extendedTypesEnabled=true")
+@Tag("slow")
 class PersistentTtlNodeTest {
 
     /**

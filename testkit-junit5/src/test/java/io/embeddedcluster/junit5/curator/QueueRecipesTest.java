@@ -33,6 +33,7 @@ import org.apache.curator.framework.recipes.queue.QueueSharder;
 import org.apache.curator.framework.recipes.queue.QueueSharderPolicies;
 import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
 import org.apache.curator.framework.state.ConnectionState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
  */
 @EmbeddedCluster(brokers = 0, quorum = 3)
 @SuppressWarnings("deprecation") // many applications still use these recipes
+@Tag("slow")
 class QueueRecipesTest {
 
     private static final int ITEMS = 15;

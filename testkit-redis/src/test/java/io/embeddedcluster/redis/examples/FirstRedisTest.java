@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
+@Tag("portable")
 // tag::first[]
 
 @EmbeddedRedis

@@ -7,12 +7,14 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.redis.RedisCluster;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.JedisCluster;
 
 /** A cluster with the defaults of the annotation, and the clients that a test can ask for. */
 @SuppressWarnings("deprecation") // Many applications still use the older classes of Jedis.
 @EmbeddedRedis
+@Tag("versions")
 class EmbeddedRedisClusterTest {
 
     @Test

@@ -8,6 +8,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.RedisCluster;
 import io.lettuce.core.api.StatefulRedisConnection;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 import redis.clients.jedis.RedisClient;
@@ -16,6 +17,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 @EmbeddedRedis(cluster = false, seed = 4711)
+@Tag("versions")
 class EmbeddedRedisTest {
 
     @RedisResource

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -21,6 +22,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** With a history, the failure of a test begins with the lost writes, and its page has the operations. */
+@Tag("portable")
 class RedisHistoryFailureTest {
 
     private static final String FINDING = "redis-1 acknowledged SET cart; redis-1 started without data";

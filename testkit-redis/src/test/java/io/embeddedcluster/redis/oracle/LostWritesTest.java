@@ -119,10 +119,15 @@ class LostWritesTest {
     }
 
     @Test
-    void masterThatWakesFromAPauseLosesWhatWaitedInItsSockets() throws IOException {
+    @Tag("redis-server")
+    void realMasterThatWakesFromAPauseLosesTheSameWrite() throws IOException {
         try (RealCluster real = new RealCluster()) {
             loseInPause(real.address(1), real.address(4), () -> real.signal(1, "STOP"), () -> real.signal(1, "CONT"));
         }
+    }
+
+    @Test
+    void masterThatWakesFromAPauseLosesWhatWaitedInItsSockets() throws IOException {
         try (RedisEngine engine = cluster()) {
             loseInPause(
                     address(engine, 1),

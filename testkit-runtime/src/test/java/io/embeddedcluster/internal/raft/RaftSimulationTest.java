@@ -57,6 +57,12 @@ class RaftSimulationTest {
     }
 
     @Test
+    @Tag("simulation")
+    void votersAgreeForAFewSeeds() {
+        new SeedRange(0, SEEDS / 40).forEach(RaftSimulationTest::runTwice);
+    }
+
+    @Test
     @Tag("soak")
     void votersAgreeForManyMoreSeeds() {
         SeedRange.of("raft.seeds", SEEDS, 10_000).forEachInParallel(RaftSimulationTest::run);

@@ -72,8 +72,13 @@ final class EnsembleQuestions {
             settledNow(awaitedIndex, zxidToCompare).ifPresent(settled::set);
             return settled.get() != null;
         });
-        // If a node lags, the snapshots show it, and the check reports an anomaly.
-        return haveSettled ? Objects.requireNonNull(settled.get()) : snapshots();
+        if (haveSettled) {
+            return Objects.requireNonNull(settled.get());
+        }
+        running.live()
+                .journal()
+                .record("cluster", "check-timed-out", "reason=the quorum nodes did not reach the same transactions");
+        return snapshots(); // if a node lags, the snapshots show it, and the check reports an anomaly
     }
 
     private Optional<SortedMap<Integer, ServerSnapshot>> settledNow(long awaitedIndex, long zxidToCompare) {

@@ -20,6 +20,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares how a leader here and Kafka's own classes check batches with some changed bytes. The order of Kafka's checks is that of a
  * broker: bytes of the request, base offset, checksum, compression, header, records, producer.
  */
+@Tag("slow")
 class DamagedBatchTest {
 
     private static final int SEEDS = 1_000;

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>To replay: {@code new ReplicationWorld(seed, Mutation.NONE).run(EVENTS)}; the failure has the seed. More seeds: {@code
  * -Dtest.excludedGroups= -Dreplication.seeds=500-20000}.
  */
+@Tag("simulation")
 class ReplicationSimulationTest {
 
     private static final int SEEDS = 500;
@@ -77,7 +78,7 @@ class ReplicationSimulationTest {
                 ReplicationWorld world = new ReplicationWorld(seed, mutation);
                 world.run(EVENTS);
                 world.healAndVerifyAgreement();
-            } catch (AssertionError | IllegalStateException e) {
+            } catch (AssertionError brokenInvariant) {
                 caught.add(seed);
             }
         }

@@ -80,6 +80,7 @@ class BrokerSimulationTest {
 
     /** Prints the hash, so that it can be compared between versions of Java. */
     @Test
+    @Tag("simulation")
     void aSeedGivesTheSameTraceTwice() {
         StringBuilder hashes = new StringBuilder();
         for (long seed = 0; seed < 10; seed++) {

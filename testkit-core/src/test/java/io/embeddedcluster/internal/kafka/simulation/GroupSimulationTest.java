@@ -45,6 +45,7 @@ class GroupSimulationTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSeedGivesTheSameTraceTwice() {
         for (long seed = 0; seed < 3; seed++) {
             assertThat(traceHash(seed))

@@ -81,6 +81,7 @@ class TransactionSimulationTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSeedGivesTheSameTraceTwice() {
         for (long seed = 0; seed < 2; seed++) {
             assertThat(traceHash(seed))

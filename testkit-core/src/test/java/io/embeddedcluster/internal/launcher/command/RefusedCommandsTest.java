@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.command.Answer;
 import io.embeddedcluster.internal.command.CommandLoop;
+import java.io.File;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -153,7 +154,9 @@ class RefusedCommandsTest {
 
         Answer answer = commands.obey(parts[0]);
 
-        assertThat(answer.line()).startsWith("error " + parts[1]).doesNotContain("\n");
+        assertThat(answer.line().replace(File.separatorChar, '/'))
+                .startsWith("error " + parts[1])
+                .doesNotContain("\n");
         assertThat(answer.isLast()).isFalse();
         assertThat(commands.obey("status").line()).isEqualTo("ok broker-1=up broker-2=up quorum-1=up faults=0");
     }

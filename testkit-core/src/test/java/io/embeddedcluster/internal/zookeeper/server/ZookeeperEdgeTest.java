@@ -34,9 +34,11 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The effect of each verdict on one request, as the real ZooKeeper client and the server's tree show it. */
+@Tag("slow")
 class ZookeeperEdgeTest {
 
     private static final String PATH = "/config";

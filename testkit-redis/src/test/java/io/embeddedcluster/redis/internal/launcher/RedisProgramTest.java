@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import redis.clients.jedis.RedisClusterClient;
 
 /** The program as another program uses it, with its standard input and output. */
 @Timeout(120)
+@Tag("portable")
 class RedisProgramTest {
 
     private Process process;

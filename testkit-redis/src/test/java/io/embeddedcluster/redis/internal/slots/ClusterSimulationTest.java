@@ -38,6 +38,12 @@ class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("simulation")
+    void nodesAgreeForAFewSeeds() {
+        new SeedRange(0, SEEDS / 8).forEach(ClusterSimulationTest::run);
+    }
+
+    @Test
     @Tag("soak")
     void nodesAgreeForManyMoreSeeds() {
         SeedRange.of("cluster.seeds", SEEDS, SEEDS + 2_000).forEachInParallel(ClusterSimulationTest::run);

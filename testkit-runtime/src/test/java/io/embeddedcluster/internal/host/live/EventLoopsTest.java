@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The event loops end with the last cluster, so no cluster of another test may run. */
 @Isolated
+@Tag("versions")
 class EventLoopsTest {
 
     private static final int LOOPS = 4;

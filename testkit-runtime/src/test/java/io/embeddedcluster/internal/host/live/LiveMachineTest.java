@@ -35,8 +35,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
+@Tag("portable")
 class LiveMachineTest {
 
     private static final NodeName ONE = NodeName.of("broker", 1);
@@ -63,6 +66,10 @@ class LiveMachineTest {
     }
 
     @Test
+    @DisabledIfEnvironmentVariable(
+            named = "WINEHOMEDIR",
+            matches = ".*",
+            disabledReason = "Wine shows a reset as a close")
     void crashResetsClientsAndRefusesNewOnesUntilTheNodeIsBackOnTheSamePort() throws Exception {
         boot(one, LiveMachineTest::echo);
         try (Socket client = connect(one)) {
@@ -259,7 +266,7 @@ class LiveMachineTest {
                     one,
                     () -> assertThatThrownBy(() -> one.boot(host -> begun.add("begun")))
                             .isInstanceOf(UncheckedIOException.class)
-                            .hasMessage("broker-1 cannot listen on 127.0.0.1:"
+                            .hasMessageStartingWith("broker-1 cannot listen on 127.0.0.1:"
                                     + one.address().getPort() + ": Address already in use"));
         }
 

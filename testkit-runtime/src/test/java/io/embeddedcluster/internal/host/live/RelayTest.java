@@ -23,11 +23,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
 /** The relay between real sockets. */
 @Timeout(20)
+@Tag("versions")
 class RelayTest {
 
     private static final String ANY_PORT = "127.0.0.1:0";
@@ -235,6 +238,10 @@ class RelayTest {
     }
 
     @Test
+    @DisabledIfEnvironmentVariable(
+            named = "WINEHOMEDIR",
+            matches = ".*",
+            disabledReason = "Wine shows a reset as a close")
     void aResetIsAResetAlsoOfAConnectionThatIsOpenAlready() throws Exception {
         for (boolean isUpstream : List.of(true, false)) {
             try (Socket client = connect();

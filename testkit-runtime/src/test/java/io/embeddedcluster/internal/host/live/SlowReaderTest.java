@@ -16,9 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node sends responses to a client that reads late or never. */
+@Tag("versions")
 class SlowReaderTest {
 
     /** The same buffer is sent many times, so that waiting responses need no extra memory. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AbandonedServersTest {
 
     private static final String HOME = "embeddedcluster.kafka.home";
-    private static final int FEWEST_PROCESSES = 3; // a shell, a broker and a controller
+    private static final int FEWEST_PROCESSES = 3; // the process that cleans up, a broker and a controller
 
     @TempDir
     Path temporary;

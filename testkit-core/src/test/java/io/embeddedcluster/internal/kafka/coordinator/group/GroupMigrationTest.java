@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members of both protocols in one group, without a broker. */
+@Tag("slow")
 class GroupMigrationTest {
 
     private static final String GROUP = "g";

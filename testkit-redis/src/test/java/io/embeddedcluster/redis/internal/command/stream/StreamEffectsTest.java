@@ -12,10 +12,12 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica that runs the effects of random commands, at another time, has the same stream. */
+@Tag("slow")
 class StreamEffectsTest {
 
     private static final int COMMANDS = 2_000;

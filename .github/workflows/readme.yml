@@ -1,0 +1,19 @@
+# Runs the two commands of the README on each operating system. This workflow has not run on GitHub yet.
+name: readme
+on: [push, pull_request]
+permissions:
+  contents: read
+jobs:
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: 17, cache: maven }
+      - run: mvn package -Ddemo && java -jar testkit-core/target/testkit-standalone.jar demo
+      - run: mvn -B verify
