@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
@@ -64,7 +65,7 @@ class QueueTest {
 
     @Test
     void entryIsNeverReadAgain() {
-        addEntries();
+        addEntries(client);
         redis.faults()
                 .on(redis.masterOf("entries"))
                 .command("XREADGROUP")
@@ -79,7 +80,7 @@ class QueueTest {
 
     @Test
     void entryIsReadAgainUntilItIsAcknowledged() {
-        addEntries();
+        addEntries(client);
         redis.faults()
                 .on(redis.masterOf("entries"))
                 .command("XREADGROUP")
@@ -93,6 +94,23 @@ class QueueTest {
     }
 
     @Test
+    @EmbeddedRedis(replicasPerMaster = 1)
+    void checkPassesAWorkerThatReadsItsPendingEntryAgain(RedisCluster redis, RedisClusterClient client) {
+        addEntries(client);
+        CarefulStreamWorker worker = new CarefulStreamWorker(client, "entries", "shop", "anna");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> worker.workOnce(job -> {
+                        throw new IllegalStateException("the printer is busy");
+                    }))
+                    .hasMessage("the printer is busy");
+        }
+
+        assertThat(client.xpending("entries", "shop").getTotal()).isOne();
+        assertThat(redis.check().isValid()).isTrue();
+    }
+
+    @Test
     void jobIsDoubledIfTheClientRepeatsItsRequest() {
         redis.faults().on(redis.masterOf("jobs")).command("LPUSH").once().serveAndReset();
 
@@ -101,7 +119,7 @@ class QueueTest {
         assertThat(workOf(new ForgetfulListWorker(client, "jobs"))).containsExactly("pack", "pack");
     }
 
-    private void addEntries() {
+    private static void addEntries(RedisClusterClient client) {
         JOBS.forEach(job -> client.xadd("entries", StreamEntryID.NEW_ENTRY, Map.of("job", job)));
         client.xgroupCreate("entries", "shop", new StreamEntryID(0, 0), false);
     }

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.check.DataDigest;
 import io.embeddedcluster.redis.internal.check.ServerView;
 import io.embeddedcluster.redis.internal.data.Keyspace;
+import io.embeddedcluster.redis.internal.data.stream.StreamEffects;
 import io.embeddedcluster.redis.internal.replication.Replication;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 import io.embeddedcluster.redis.internal.slots.NodeTable;
@@ -83,7 +84,7 @@ public final class Inspection {
     private static long digest(List<List<Bytes>> commands) {
         long digest = 0;
         for (List<Bytes> command : commands) {
-            digest = digest * 31 + digest(command, command.get(0));
+            digest = digest * 31 + digest(StreamEffects.replicatedPart(command), command.get(0));
         }
         return digest;
     }

@@ -13,12 +13,15 @@ public final class StreamEffects {
 
     private static final List<Bytes> NO_FIELDS = List.of(Bytes.EMPTY, Bytes.EMPTY);
 
+    private static final Bytes CLAIM = Bytes.of("XCLAIM");
+    private static final int CLAIM_WORDS_BEFORE_OPTIONS = 6;
+
     private StreamEffects() {}
 
     /** {@return the command that gives a pending entry the same consumer, time and number of deliveries} */
     public static List<Bytes> claim(Bytes key, ConsumerGroup group, PendingEntry entry) {
         return Call.command(
-                "XCLAIM",
+                CLAIM,
                 key,
                 group.name(),
                 entry.consumer(),
@@ -32,6 +35,14 @@ public final class StreamEffects {
                 "JUSTID",
                 "LASTID",
                 group.lastId());
+    }
+
+    /**
+     * Returns the part of a command that is the same on a master and its replicas. If a consumer reads a pending entry again, Redis changes
+     * the time and the number of deliveries only on the master.
+     */
+    public static List<Bytes> replicatedPart(List<Bytes> command) {
+        return command.get(0).equals(CLAIM) ? command.subList(0, CLAIM_WORDS_BEFORE_OPTIONS) : command;
     }
 
     /** {@return the command that lets a group continue after the same entry} */
