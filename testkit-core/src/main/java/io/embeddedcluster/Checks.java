@@ -4,12 +4,25 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 
 /** Turns the engine's result of a check into a return value or an exception. */
 final class Checks {
 
     private Checks() {}
+
+    /** Closes the engine, and then fails if the test has asked for checks and has not run them. */
+    static void close(KafkaEngine engine) {
+        try {
+            engine.close();
+        } catch (IllegalStateException e) {
+            throw new TestkitException(String.valueOf(e.getMessage()), e);
+        }
+        if (engine.capabilities().contains(KafkaCapability.HISTORY)) {
+            engine.history().unusedChecks().requireNone();
+        }
+    }
 
     static CheckResult ofNodes(Cluster cluster, KafkaEngine engine) {
         engine.requireOpen(NodeCapability.CHECK, "a check");

@@ -400,17 +400,20 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Returns every committed record of a topic, sorted by partition and offset. The records come from the logs of the leaders, and not
-     * through a consumer. Waits up to 30 seconds until each partition has a running leader that knows which records are committed
-     * (KIP-207). A new leader does not know this while fewer replicas than {@code min.insync.replicas} are in sync.
+     * Returns the records of a topic that a {@code read_committed} consumer gets, sorted by partition and offset, from the logs of the
+     * leaders. Waits up to 30 seconds for the markers of ended transactions, and until each partition has a running leader that knows which
+     * records are committed (KIP-207). A new leader does not know this while fewer than {@code min.insync.replicas} are in sync.
      *
      * @throws IllegalArgumentException if there is no such topic
-     * @throws TestkitException if a partition had no such leader in time
+     * @throws TestkitException if a partition had no such leader, or no such marker, in time
      */
     public List<CommittedRecord> records(String topic) {
-        requireBrokers();
-        engine.requireOpen(KafkaCapability.COMMITTED_RECORDS, "records of topic " + topic);
-        return new CommittedRecords(topics, await()).of(topic);
+        return new CommittedRecords(topics, await(), topic).visible();
+    }
+
+    /** As {@link #records}, but also returns the records of aborted and open transactions, as a {@code read_uncommitted} consumer does. */
+    public List<CommittedRecord> allRecords(String topic) {
+        return new CommittedRecords(topics, await(), topic).all();
     }
 
     /** {@return conditions to wait for; the deadline is 30 seconds, unless the test sets another one} */
@@ -483,13 +486,10 @@ public final class Cluster implements AutoCloseable {
      * thread stays interrupted.
      *
      * @throws TestkitException if an exception in a node was a defect of the testkit
+     * @throws AssertionError if the test has called {@link Effects#check} and none of the returned checks
      */
     @Override
     public void close() {
-        try {
-            engine.close();
-        } catch (IllegalStateException e) {
-            throw new TestkitException(String.valueOf(e.getMessage()), e);
-        }
+        Checks.close(engine);
     }
 }

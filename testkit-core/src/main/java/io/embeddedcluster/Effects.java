@@ -51,9 +51,13 @@ public final class Effects<T> {
         return history.effectCount(name);
     }
 
-    /** {@return the checks that compare these effects with the records of topics} */
+    /**
+     * Returns the checks that compare these effects with the records of topics. If the test calls none of them, the test fails at its end;
+     * without JUnit Jupiter, {@link Cluster#close} fails.
+     */
     public EffectsCheck<T> check() {
-        return new EffectsCheck<>(cluster, history, name, Optional.empty());
+        return new EffectsCheck<>(
+                cluster, history, name, Optional.empty(), history.unusedChecks().add(name));
     }
 
     @Override

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 /**
  * Compares {@link Effects} with the records of topics. A check looks at the present state, and does not wait for the application.
  *
- * <p>Records with the same name count as one, because a record that was written twice must still have only one effect. Records of aborted
- * transactions must have no effect. A record that was acknowledged and then lost must have its effect.
+ * <p>Copies of a record count as one, because a record that was written twice must still have only one effect. Different records with one
+ * name count as one only with {@link #namedBy}. Records of aborted transactions must have no effect. A record that was acknowledged and then
+ * lost or deleted must have its effect, unless compaction has replaced it.
  *
  * <p>Each check throws a {@link CheckFailedError} that names the record and the reason. It throws a {@link TestkitException} if the result is
  * unknown, for example because an effect has no record or a partition has no leader. It throws an {@link IllegalArgumentException} for a
@@ -33,12 +34,19 @@ public final class EffectsCheck<T> {
     private final KafkaHistory history;
     private final String list;
     private final Optional<EffectQuestion.Naming> naming;
+    private final Runnable markAsUsed;
 
-    EffectsCheck(Cluster cluster, KafkaHistory history, String list, Optional<EffectQuestion.Naming> naming) {
+    EffectsCheck(
+            Cluster cluster,
+            KafkaHistory history,
+            String list,
+            Optional<EffectQuestion.Naming> naming,
+            Runnable markAsUsed) {
         this.cluster = cluster;
         this.history = history;
         this.list = list;
         this.naming = naming;
+        this.markAsUsed = markAsUsed;
     }
 
     /**
@@ -53,7 +61,8 @@ public final class EffectsCheck<T> {
                 history,
                 list,
                 Optional.of((topic, partition, record) -> effectOf.apply(TopicViews.committed(topic, partition, record))
-                        .map(Object::toString)));
+                        .map(Object::toString)),
+                markAsUsed);
     }
 
     /** Checks that each record of these topics has had its effect exactly once. */
@@ -75,6 +84,7 @@ public final class EffectsCheck<T> {
     }
 
     private CheckResult check(EffectQuestion.Guarantee guarantee, String topic, String[] moreTopics) {
+        markAsUsed.run();
         List<String> topics =
                 Stream.concat(Stream.of(topic), Stream.of(moreTopics)).toList();
         topics.forEach(cluster::topic);

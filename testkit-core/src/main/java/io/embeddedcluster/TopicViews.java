@@ -125,16 +125,8 @@ final class TopicViews {
                 position.map(ReplicaPosition::leads).orElse(OptionalInt.empty()));
     }
 
-    /**
-     * Returns the committed records of a partition; empty if the broker does not lead it in this leader epoch or a later one, or does not
-     * know all committed records yet.
-     */
-    Optional<List<CommittedRecord>> committedRecords(int broker, String topic, int partition, int leaderEpoch) {
-        return engine.topics()
-                .committedRecords(broker, topic, partition, leaderEpoch)
-                .map(stored -> stored.stream()
-                        .map(record -> committed(topic, partition, record))
-                        .toList());
+    KafkaEngine engine() {
+        return engine;
     }
 
     static CommittedRecord committed(String topic, int partition, StoredRecord record) {

@@ -87,8 +87,8 @@ class CommittedRecordsTest {
         leader.kill();
 
         CommittedRecords soon =
-                new CommittedRecords(cluster.topicViews(), cluster.await().atMost(Duration.ofMillis(1)));
-        assertThatThrownBy(() -> soon.of("single"))
+                new CommittedRecords(cluster.topicViews(), cluster.await().atMost(Duration.ofMillis(1)), "single");
+        assertThatThrownBy(soon::visible)
                 .isInstanceOf(TestkitException.class)
                 .hasMessageStartingWith(
                         "waited PT0.001S until each partition of topic single has a leader that runs and knows"

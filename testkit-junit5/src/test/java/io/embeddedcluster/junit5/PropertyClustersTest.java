@@ -159,9 +159,9 @@ class PropertyClustersTest {
 
         @Property(shrinking = ShrinkingMode.FULL)
         void logHasOnlyWhatIsCommitted(@ForAll Workload<Integer> orders, Cluster cluster) {
-            int past = cluster.records("orders").size();
+            int past = cluster.allRecords("orders").size();
             orders.send(cluster, order -> new ProducerRecord<>("orders", order.toString()));
-            assertThat(cluster.records("orders").stream().skip(past)).hasSameSizeAs(orders.committed());
+            assertThat(cluster.allRecords("orders").stream().skip(past)).hasSameSizeAs(orders.committed());
         }
     }
 

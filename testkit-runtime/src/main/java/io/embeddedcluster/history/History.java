@@ -1,6 +1,7 @@
 package io.embeddedcluster.history;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * What the clients of a cluster have asked, and what they were answered. The nodes record it, so the application needs no change.
@@ -33,4 +34,21 @@ public interface History {
      * @return the findings, the most serious first, including the anomalies of the latest check of each list of effects; at most 100 of each name
      */
     List<Finding> findings();
+
+    /**
+     * Fails on every finding, even if the settings of the client allow it. This is stricter than the check of the cluster, which passes, for
+     * example, a duplicate of a producer without idempotence.
+     *
+     * @throws AssertionError if there is a finding; the message has one line for each finding
+     * @throws IllegalStateException if the nodes do not record
+     */
+    default void requireNoFindings() {
+        if (!isRecording()) {
+            throw new IllegalStateException("the nodes record no history (expected: history = true)");
+        }
+        List<Finding> findings = findings();
+        if (!findings.isEmpty()) {
+            throw new AssertionError(findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
+        }
+    }
 }

@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.delivery.DeletedRecords.Deleted;
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import io.embeddedcluster.internal.operation.Effect;
@@ -13,6 +15,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Compares the effects of an application with the records of some topics. */
 public final class EffectCheck {
@@ -24,6 +30,7 @@ public final class EffectCheck {
     private final EffectNames names;
     private final Map<String, List<InputRecord>> records;
     private final Deliveries deliveries;
+    private final DeletedRecords deleted;
     private final Findings findings = new Findings();
 
     private EffectCheck(EffectQuestion question, Evidence evidence, long nowMicros) {
@@ -37,6 +44,7 @@ public final class EffectCheck {
         names = EffectNames.of(question, logs, effects.keySet());
         records = names.records();
         deliveries = new Deliveries(evidence);
+        deleted = new DeletedRecords(evidence, deliveries, names);
     }
 
     /**
@@ -52,6 +60,7 @@ public final class EffectCheck {
             check.order();
         } else if (areAllMatched) { // otherwise the test may name the effects in another way than this check does
             check.missing();
+            check.missingOfDeleted();
         }
         if (question.guarantee() == EffectQuestion.Guarantee.EXACTLY_ONCE) {
             check.doubled();
@@ -65,7 +74,17 @@ public final class EffectCheck {
         for (List<Effect> same : effects.values()) {
             Effect effect = same.get(0);
             List<InputRecord> known = recordsOf(effect.value());
-            if (known.isEmpty()) {
+            if (isAmbiguous(effect.value())) {
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(
+                                effect,
+                                "different records have this name: they have several keys or several values"
+                                        + " (expected: namedBy with a function that gives each record its own name)"));
+            } else if (known.stream().noneMatch(record -> record.fate().isValid())
+                    && !deleted.named(effect.value()).isEmpty()) {
+                matchDeleted(effect);
+            } else if (known.isEmpty()) {
                 areAllMatched = false;
                 findings.unknown(
                         FindingKind.UNMATCHED_EFFECT,
@@ -73,7 +92,7 @@ public final class EffectCheck {
                                 effect,
                                 "no record of " + String.join(", ", question.topics()) + " has this name"
                                         + whyNoRecord()));
-            } else if (known.stream().allMatch(record -> record.fate() == LeaderLog.Fate.ABORTED)) {
+            } else if (known.stream().allMatch(record -> record.fate() == BatchFate.ABORTED)) {
                 findings.broken(
                         FindingKind.ABORTED_EFFECT,
                         () -> story(
@@ -89,6 +108,52 @@ public final class EffectCheck {
             }
         }
         return areAllMatched;
+    }
+
+    /** Copies of one record count as one. Only the test itself can say that records with different keys or values are one order. */
+    private boolean isAmbiguous(String name) {
+        if (question.naming().isPresent()
+                || recordsOf(name).size() + deleted.named(name).size() < 2) {
+            return false;
+        }
+        IntStream kept = recordsOf(name).stream()
+                .filter(record -> record.fate().isValid())
+                .mapToInt(InputRecord::contents);
+        return IntStream.concat(kept, validDeleted(name).mapToInt(Deleted::contents))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private Stream<Deleted> validDeleted(String name) {
+        return deleted.named(name).stream().filter(record -> record.fate().isValid());
+    }
+
+    /** Matches an effect that has no valid record in the logs, but has a deleted record. */
+    private void matchDeleted(Effect effect) {
+        List<Deleted> gone = deleted.named(effect.value());
+        if (gone.stream().allMatch(record -> record.fate() == BatchFate.ABORTED)
+                && recordsOf(effect.value()).stream().allMatch(record -> record.fate() == BatchFate.ABORTED)) {
+            findings.broken(
+                    FindingKind.ABORTED_EFFECT,
+                    () -> unmatched(
+                            effect,
+                            "its transaction was aborted: " + gone.get(0).story()));
+        } else if (validDeleted(effect.value()).findAny().isEmpty()) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> unmatched(
+                            effect,
+                            "the history does not show the end of its transaction: "
+                                    + gone.get(0).story()));
+        } else if (question.guarantee() == EffectQuestion.Guarantee.IN_ORDER_PER_KEY) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> unmatched(
+                            effect,
+                            "the check cannot order a deleted record: "
+                                    + gone.get(0).story()));
+        }
     }
 
     private String whyNoRecord() {
@@ -107,8 +172,21 @@ public final class EffectCheck {
             List<InputRecord> valid = recordsOf(name).stream()
                     .filter(record -> record.fate().isValid())
                     .toList();
-            if (same.size() > 1 && !valid.isEmpty()) {
+            if (same.size() < 2 || isAmbiguous(name)) {
+                return;
+            }
+            if (!valid.isEmpty()) {
                 findings.broken(FindingKind.DOUBLED_EFFECT, () -> doubled(same, valid));
+            } else {
+                validDeleted(name)
+                        .findFirst()
+                        .ifPresent(record -> findings.broken(
+                                FindingKind.DOUBLED_EFFECT,
+                                () -> Story.of(
+                                        record.write().partition(),
+                                        same.get(0).call(),
+                                        same.get(1).call(),
+                                        repeated(same) + "the reason is unknown, because the record was deleted")));
             }
         });
     }
@@ -117,14 +195,14 @@ public final class EffectCheck {
         Effect first = same.get(0);
         Effect second = same.get(1);
         Deliveries.Reason reason = deliveries.whyTwice(valid);
-        String times = same.size() == 2 ? " twice, " : " " + same.size() + " times, first ";
-        return story(
-                        valid.get(0),
-                        first,
-                        second,
-                        had(first) + times + Story.at(first.call()) + " and " + Story.at(second.call()) + ": "
-                                + reason.text())
+        return story(valid.get(0), first, second, repeated(same) + reason.text())
                 .inGroup(reason.group());
+    }
+
+    private static String repeated(List<Effect> same) {
+        String times = same.size() == 2 ? " twice, " : " " + same.size() + " times, first ";
+        return had(same.get(0)) + times + Story.at(same.get(0).call()) + " and "
+                + Story.at(same.get(1).call()) + ": ";
     }
 
     private void missing() {
@@ -140,6 +218,36 @@ public final class EffectCheck {
             deliveries.sends(log).stream()
                     .filter(Send::isMissing)
                     .forEach(send -> send.acknowledged().ifPresent(attempt -> lost(send, attempt)));
+        }
+    }
+
+    private void missingOfDeleted() {
+        deleted.gaps()
+                .forEach(gap -> findings.unknown(
+                        FindingKind.INCOMPLETE_HISTORY,
+                        () -> new Story(gap + ", so they may lack their effects", "", "", "", nowMicros, nowMicros)));
+        deleted.byName().forEach((name, same) -> {
+            if (!effects.containsKey(name) && recordsOf(name).stream().noneMatch(InputRecord::isDue)) {
+                same.stream()
+                        .filter(record -> record.fate() != BatchFate.ABORTED)
+                        .findFirst()
+                        .ifPresent(record -> missing(name, record));
+            }
+        });
+    }
+
+    private void missing(String name, Deleted record) {
+        Produced write = record.write();
+        Function<String, Story> story =
+                doubt -> Story.of(write.partition(), write.call(), write.call(), never(name) + record.story() + doubt);
+        if (record.mayBeReplaced()) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT, () -> story.apply("; compaction may have replaced it earlier"));
+        } else if (record.fate() == BatchFate.OPEN) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT, () -> story.apply("; its transaction may have been aborted"));
+        } else {
+            findings.broken(FindingKind.MISSING_EFFECT, () -> story.apply(""));
         }
     }
 
@@ -186,6 +294,9 @@ public final class EffectCheck {
             List<InputRecord> valid = recordsOf(name).stream()
                     .filter(record -> record.fate().isValid())
                     .toList();
+            if (isAmbiguous(name)) {
+                return;
+            }
             if (valid.stream().map(EffectCheck::lane).distinct().count() > 1) {
                 findings.unknown(
                         FindingKind.UNMATCHED_EFFECT,
@@ -203,7 +314,7 @@ public final class EffectCheck {
     }
 
     private static List<Object> lane(InputRecord record) {
-        return List.of(record.log().partition(), record.key());
+        return List.of(record.log().partition(), Optional.ofNullable(record.key()));
     }
 
     private InputRecord firstValid(Effect effect) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.delivery;
 
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
@@ -71,7 +72,7 @@ final class EffectNames {
     private void forEach(LeaderLog log, BiConsumer<String, InputRecord> action) {
         for (int i = 0; i < log.size(); i++) {
             int index = i;
-            if (log.fate(index) != LeaderLog.Fate.MARKER) {
+            if (log.fate(index) != BatchFate.MARKER) {
                 RecordBatch batch = log.batch(index);
                 batch.records()
                         .forEach(record -> of(log.partition(), batch.producerId(), record)
@@ -81,7 +82,8 @@ final class EffectNames {
                                                 log,
                                                 index,
                                                 record.offset(),
-                                                record.key() == null ? "" : RecordText.of(record.key())))));
+                                                record.key() == null ? null : RecordText.of(record.key()),
+                                                InputRecord.contentsOf(record)))));
             }
         }
     }
@@ -91,6 +93,12 @@ final class EffectNames {
         return naming.effectOf(
                 partition.topic(),
                 partition.partition(),
-                new StoredRecord(record.offset(), record.timestamp(), producerId, record.key(), record.value()));
+                new StoredRecord(
+                        record.offset(),
+                        record.timestamp(),
+                        producerId,
+                        record.key(),
+                        record.value(),
+                        StoredRecord.Visibility.VISIBLE));
     }
 }

@@ -1,14 +1,38 @@
 package io.embeddedcluster.internal.delivery;
 
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
+import io.embeddedcluster.internal.kafka.record.LogRecord;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A record that should have an effect if it is valid.
  *
- * @param key the key as text
+ * @param key the key as text; null if the record has no key
+ * @param contents a checksum of the key and the value; the same for copies of a record
  * @param batchIndex the index of its batch in the log
  */
-record InputRecord(LeaderLog log, int batchIndex, long offset, String key) {
+record InputRecord(
+        LeaderLog log,
+        int batchIndex,
+        long offset,
+        @Nullable String key,
+        int contents) {
 
-    LeaderLog.Fate fate() {
+    static int contentsOf(LogRecord record) {
+        CRC32C checksum = new CRC32C();
+        for (ByteBuffer part : Arrays.asList(record.key(), record.value())) {
+            checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, part == null ? -1 : part.remaining()));
+            if (part != null) {
+                checksum.update(part.duplicate());
+            }
+        }
+        return (int) checksum.getValue();
+    }
+
+    BatchFate fate() {
         return log.fate(batchIndex);
     }
 

@@ -1,14 +1,13 @@
 package io.embeddedcluster.internal.delivery;
 
-import io.embeddedcluster.internal.kafka.log.TransactionMarker;
+import io.embeddedcluster.internal.check.ReleasedRecords;
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.operation.PartitionId;
 import io.embeddedcluster.internal.operation.Produced;
 import io.embeddedcluster.internal.operation.ProducerEpoch;
 import io.embeddedcluster.internal.operation.SentBatch;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
@@ -19,58 +18,32 @@ public final class LeaderLog {
     private final PartitionId partition;
     private final List<RecordBatch> batches;
     private final long committedEnd;
+    private final ReleasedRecords released;
     private final long releasedEnd;
     private final SortedSet<Integer> uncleanEpochs;
-    private final Fate[] fates;
-
-    /** What has become of the records of a batch. */
-    enum Fate {
-        /** The batch is in no transaction. */
-        PLAIN,
-        COMMITTED,
-        ABORTED,
-        OPEN,
-        /** The batch ends a transaction, and has no records of clients. */
-        MARKER;
-
-        /** {@return whether an application should process the records} */
-        boolean isValid() {
-            return this == PLAIN || this == COMMITTED;
-        }
-    }
+    private final BatchFate[] fates;
 
     /**
      * Finds the fate of each batch.
      *
      * @param batches all batches, by offset
      * @param committedEnd the end of the records that consumers can read; exclusive
-     * @param releasedEnd the end of the records that retention or compaction may have deleted; exclusive
+     * @param released the records that retention or compaction may have deleted
      * @param uncleanEpochs the leader epochs that began with an unclean election
      */
     public LeaderLog(
             PartitionId partition,
             List<RecordBatch> batches,
             long committedEnd,
-            long releasedEnd,
+            ReleasedRecords released,
             SortedSet<Integer> uncleanEpochs) {
         this.partition = partition;
         this.batches = batches;
         this.committedEnd = committedEnd;
-        this.releasedEnd = releasedEnd;
+        this.released = released;
+        this.releasedEnd = Math.max(released.deletedBefore(), released.compactedBefore());
         this.uncleanEpochs = uncleanEpochs;
-        fates = new Fate[batches.size()];
-        Map<Long, Fate> nextMarkers = new HashMap<>();
-        for (int i = batches.size() - 1; i >= 0; i--) {
-            RecordBatch batch = batches.get(i);
-            if (batch.isControl()) {
-                nextMarkers.put(
-                        batch.producerId(), TransactionMarker.in(batch).isCommit() ? Fate.COMMITTED : Fate.ABORTED);
-                fates[i] = Fate.MARKER;
-            } else {
-                fates[i] =
-                        batch.isTransactional() ? nextMarkers.getOrDefault(batch.producerId(), Fate.OPEN) : Fate.PLAIN;
-            }
-        }
+        fates = BatchFate.of(batches);
     }
 
     PartitionId partition() {
@@ -85,7 +58,7 @@ public final class LeaderLog {
         return batches.get(index);
     }
 
-    Fate fate(int index) {
+    BatchFate fate(int index) {
         return fates[index];
     }
 
@@ -134,6 +107,15 @@ public final class LeaderLog {
     /** {@return whether retention or compaction may have deleted the record} */
     boolean mayBeGone(long offset) {
         return offset < releasedEnd;
+    }
+
+    /** {@return whether retention or an administrator has deleted the record on some replica} */
+    boolean isDeleted(long offset) {
+        return offset < released.deletedBefore();
+    }
+
+    boolean mayBeCompacted(long offset) {
+        return offset < released.compactedBefore();
     }
 
     /** {@return the first leader epoch after this one that began with an unclean election} */

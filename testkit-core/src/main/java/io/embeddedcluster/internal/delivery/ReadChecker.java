@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.delivery;
 
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.operation.Fetched;
 import java.util.List;
@@ -19,7 +20,7 @@ final class ReadChecker {
         this.log = log;
         this.findings = findings;
         invalid = IntStream.range(0, log.size())
-                .filter(index -> log.fate(index) == LeaderLog.Fate.ABORTED || log.fate(index) == LeaderLog.Fate.OPEN)
+                .filter(index -> log.fate(index) == BatchFate.ABORTED || log.fate(index) == BatchFate.OPEN)
                 .boxed()
                 .toList();
     }
@@ -67,7 +68,7 @@ final class ReadChecker {
             if (batch.baseOffset() >= fetch.endOffset()) {
                 return;
             }
-            boolean isAborted = log.fate(invalid.get(i)) == LeaderLog.Fate.ABORTED;
+            boolean isAborted = log.fate(invalid.get(i)) == BatchFate.ABORTED;
             if (!log.mayBeGone(batch.baseOffset()) && looksValid(fetch, batch, isAborted)) {
                 findings.brokenUnless(
                         !fetch.isReadCommitted() || log.hadUncleanElection(),

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.delivery;
 
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import io.embeddedcluster.internal.operation.PartitionId;
 import io.embeddedcluster.internal.operation.Produced;
@@ -153,12 +154,12 @@ final class WriteChecker {
     }
 
     private void checkTransaction(Produced write) {
-        LeaderLog.Fate fate = log.fate(log.indexFrom(write.offset()));
-        if (fate != LeaderLog.Fate.COMMITTED && fate != LeaderLog.Fate.ABORTED) {
+        BatchFate fate = log.fate(log.indexFrom(write.offset()));
+        if (fate != BatchFate.COMMITTED && fate != BatchFate.ABORTED) {
             return;
         }
         evidence.endOfTransaction(write.batch().producer(), write.call())
-                .filter(end -> end.isCommit() != (fate == LeaderLog.Fate.COMMITTED))
+                .filter(end -> end.isCommit() != (fate == BatchFate.COMMITTED))
                 .ifPresent(end -> findings.brokenUnless(
                         log.hadUncleanElection() || evidence.mayCoordinatorsHaveLost(),
                         FindingKind.TORN_TRANSACTION,

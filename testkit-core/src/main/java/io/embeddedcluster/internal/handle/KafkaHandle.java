@@ -10,6 +10,7 @@ import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,6 +72,13 @@ public record KafkaHandle(Cluster cluster) implements ClusterHandle {
     @Override
     public CheckResult check() {
         return cluster.check();
+    }
+
+    /** Fails if this thread has asked for the checks of effects, and has run none of them. */
+    public void requireNoUnusedChecks() {
+        if (cluster.supports(EngineCapability.HISTORY) && cluster.history() instanceof KafkaHistory history) {
+            history.unusedChecks().requireNoneOfThisThread();
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.operation;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,11 +17,21 @@ public final class RecordText {
 
     private RecordText() {}
 
-    /** {@return the text of a key or a value in UTF-8; {@code null} as a word if there is none} */
+    /** {@return the text of a key or a value in UTF-8; hexadecimal digits if it is not UTF-8; {@code null} as a word if there are no bytes} */
     public static String of(@Nullable ByteBuffer bytes) {
-        return bytes == null
-                ? "null"
-                : of(StandardCharsets.UTF_8.decode(bytes.duplicate()).toString());
+        if (bytes == null) {
+            return "null";
+        }
+        try {
+            return of(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(bytes.duplicate())
+                    .toString());
+        } catch (CharacterCodingException binary) {
+            byte[] copy = new byte[bytes.remaining()];
+            bytes.duplicate().get(copy);
+            return of("0x" + HexFormat.of().formatHex(copy));
+        }
     }
 
     /** {@return the text itself, or the beginning of a long text and a digest of all of it} */

@@ -33,6 +33,11 @@ public record SentBatch(ProducerEpoch producer, int baseSequence, int recordCoun
                 batch.sizeBytes() <= MAX_KEPT_BYTES ? batch.bytes() : NOT_KEPT);
     }
 
+    /** {@return whether the history has the bytes of the batch, and the batch belongs to a transaction} */
+    public boolean isKeptAndTransactional() {
+        return bytes.hasRemaining() && new RecordBatch(bytes).isTransactional();
+    }
+
     /** {@return the records; an empty list if they were not kept, or cannot be read} */
     public List<LogRecord> records() {
         try {

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.check.ReleasedRecords;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.kafka.log.TransactionMarker;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -216,7 +217,7 @@ final class Past {
     private Evidence evidence() {
         return new Evidence(
                 recording.operations(),
-                List.of(new LeaderLog(ORDERS, log, end(), releasedEnd, uncleanEpochs)),
+                List.of(new LeaderLog(ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs)),
                 mayCoordinatorsHaveLost);
     }
 

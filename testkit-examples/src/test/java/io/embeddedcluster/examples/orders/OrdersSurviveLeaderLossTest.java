@@ -31,7 +31,7 @@ class OrdersSurviveLeaderLossTest {
             cluster.await().topic("orders").isFullyInSync();
 
             assertThat(cluster.records("orders")).hasSize(2_000); // reads the log, without a consumer
-            cluster.check(); // throws an error if a record was lost or duplicated
+            cluster.check(); // throws an error if the brokers have broken a promise
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.command;
 
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.ClusterHandle;
 import java.nio.file.Path;
 
@@ -19,7 +20,17 @@ public final class HistoryCommands {
     public void addTo(CommandTable commands) {
         commands.ask("journal", 0, words -> Json.of(cluster.journal().last(JOURNAL_ENTRIES)));
         commands.ask("check", 0, words -> cluster.check().summary());
+        commands.ask("check-strictly", 0, words -> checkStrictly());
         commands.askWithText("report <file>", 1, words -> report(Path.of(words.get(0))));
+    }
+
+    private String checkStrictly() {
+        History history = cluster.recordedHistory()
+                .orElseThrow(
+                        () -> new IllegalStateException("the nodes record no history (expected: start --history)"));
+        String summary = cluster.check().summary();
+        history.requireNoFindings();
+        return summary;
     }
 
     private String report(Path file) {

@@ -232,7 +232,7 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
     }
 
     /** {@return the cluster if it has been started; this method does not start it} */
-    Optional<C> runningCluster() {
+    public Optional<C> runningCluster() {
         return running().map(stored -> ofSystem(stored).cluster());
     }
 

@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.internal.check.ReleasedRecords;
 import io.embeddedcluster.internal.consistency.QuorumCheck;
 import io.embeddedcluster.internal.consistency.QuorumFindingKind;
 import io.embeddedcluster.internal.delivery.DeliveryCheck;
@@ -13,6 +12,7 @@ import io.embeddedcluster.internal.delivery.LeaderLog;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
+import io.embeddedcluster.internal.engine.kafka.UnusedChecks;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
@@ -43,6 +43,7 @@ final class BrokerHistory implements KafkaHistory {
     private final Recording recording;
     private final Map<String, Long> effectCounts = new ConcurrentHashMap<>();
     private final Map<String, List<Finding>> latestOfEffects = new ConcurrentHashMap<>();
+    private final UnusedChecks unusedChecks = new UnusedChecks();
 
     BrokerHistory(RunningCluster running) {
         this.running = running;
@@ -80,6 +81,11 @@ final class BrokerHistory implements KafkaHistory {
         Call call = new Call(new Sender(Thread.currentThread().getName(), "", ""), micros, micros, ErrorCode.NONE);
         recording.add(new Effect(call, list, RecordText.of(value)));
         effectCounts.merge(list, 1L, Long::sum);
+    }
+
+    @Override
+    public UnusedChecks unusedChecks() {
+        return unusedChecks;
     }
 
     @Override
@@ -200,12 +206,11 @@ final class BrokerHistory implements KafkaHistory {
             throw new EngineException(
                     "the log of " + id + " has " + log.content().damage().get(0));
         }
-        ReleasedRecords released = running.ledger().released(topicId, id.partition());
         return Optional.of(new LeaderLog(
                 id,
                 log.content().batches(),
                 log.end(),
-                Math.max(released.deletedBefore(), released.compactedBefore()),
+                running.ledger().released(topicId, id.partition()),
                 uncleanEpochs(id)));
     }
 

@@ -1,10 +1,12 @@
 package io.embeddedcluster.internal.engine.existing;
 
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
 import io.embeddedcluster.internal.engine.admin.Replicas;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -33,6 +37,9 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
+    /** A client cannot distinguish an open transaction from a committed transaction whose markers are on their way. */
+    private static final Duration MARKER_LIMIT = Duration.ofSeconds(2);
+
     @Override
     public boolean canAnswer(int broker) {
         return true;
@@ -52,32 +59,62 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
                         leader == broker ? OptionalInt.of(known.epoch()) : OptionalInt.empty()));
     }
 
+    /** Reads the partition twice, because a consumer does not learn which records are aborted. */
     @Override
     public List<StoredRecord> records(int leader, TopicPartition partition, long end) {
+        long stableEnd;
+        Set<Long> visible;
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer("read_committed")) {
+            stableEnd = Polling.ask(
+                    "the transactions of " + partition + " have their markers",
+                    MARKER_LIMIT,
+                    () -> Math.min(end, consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L)),
+                    stable -> stable == end);
+            visible = read(consumer, partition, stableEnd).stream()
+                    .map(ConsumerRecord::offset)
+                    .collect(Collectors.toSet());
+        }
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer("read_uncommitted")) {
+            return read(consumer, partition, end).stream()
+                    .map(record -> stored(record, stableEnd, visible))
+                    .toList();
+        }
+    }
+
+    private KafkaConsumer<byte[], byte[]> consumer(String isolation) {
         Map<String, Object> reader = new HashMap<>(settings);
         reader.put("enable.auto.commit", "false");
         reader.put("allow.auto.create.topics", "false");
+        reader.put("isolation.level", isolation);
         reader.remove("group.id"); // the testkit must not join a group
-        List<StoredRecord> records = new ArrayList<>();
-        try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(reader, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            consumer.assign(List.of(partition));
-            consumer.seekToBeginning(List.of(partition));
-            long deadline = System.nanoTime() + READ_LIMIT.toNanos();
-            while (consumer.position(partition) < end) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw new EngineException(
-                            "cannot read " + partition + " up to offset " + end + " within " + READ_LIMIT);
-                }
-                consumer.poll(POLL).forEach(record -> records.add(stored(record)));
+        return new KafkaConsumer<>(reader, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    private static List<ConsumerRecord<byte[], byte[]>> read(
+            KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, long end) {
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        consumer.assign(List.of(partition));
+        consumer.seekToBeginning(List.of(partition));
+        long deadline = System.nanoTime() + READ_LIMIT.toNanos();
+        while (consumer.position(partition) < end) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new EngineException(
+                        "cannot read " + partition + " up to offset " + end + " within " + READ_LIMIT);
             }
+            consumer.poll(POLL).forEach(records::add);
         }
         return records.stream().filter(record -> record.offset() < end).toList();
     }
 
-    private static StoredRecord stored(ConsumerRecord<byte[], byte[]> record) {
+    private static StoredRecord stored(ConsumerRecord<byte[], byte[]> record, long stableEnd, Set<Long> visible) {
+        Visibility ifStable = visible.contains(record.offset()) ? Visibility.VISIBLE : Visibility.ABORTED;
         return new StoredRecord(
-                record.offset(), record.timestamp(), UNKNOWN_PRODUCER, buffer(record.key()), buffer(record.value()));
+                record.offset(),
+                record.timestamp(),
+                UNKNOWN_PRODUCER,
+                buffer(record.key()),
+                buffer(record.value()),
+                record.offset() < stableEnd ? ifStable : Visibility.UNSTABLE);
     }
 
     private static @Nullable ByteBuffer buffer(byte @Nullable [] bytes) {

@@ -10,6 +10,9 @@ public interface KafkaHistory extends History {
     /** Records that the present thread has had an effect. */
     void addEffect(String list, String value);
 
+    /** {@return the checks of effects that a test has asked for and has not run} */
+    UnusedChecks unusedChecks();
+
     /** {@return how many effects a list has} */
     long effectCount(String list);
 

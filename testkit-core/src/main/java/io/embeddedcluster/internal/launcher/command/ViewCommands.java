@@ -31,7 +31,8 @@ final class ViewCommands {
                 words -> cluster.coordinatorOf(words.get(0)).name());
         commands.ask("topic <name>", 1, words -> Json.of(cluster.topic(words.get(0))));
         commands.ask("group <id>", 1, words -> Json.of(cluster.group(words.get(0))));
-        commands.ask("records <topic>", 1, words -> records(words.get(0)));
+        commands.ask("records <topic>", 1, words -> json(words.get(0), cluster.records(words.get(0))));
+        commands.ask("all-records <topic>", 1, words -> json(words.get(0), cluster.allRecords(words.get(0))));
     }
 
     private String leader(List<String> words) {
@@ -39,8 +40,7 @@ final class ViewCommands {
         return cluster.leaderOf(words.get(0), partition).name();
     }
 
-    private String records(String topic) {
-        List<CommittedRecord> records = cluster.records(topic);
+    private static String json(String topic, List<CommittedRecord> records) {
         StringBuilder json = new StringBuilder("[");
         for (CommittedRecord each : records) {
             json.append(json.length() > 1 ? "," : "").append(Json.of(parts(each)));

@@ -49,6 +49,8 @@ class RefusedCommandsTest {
             records                             => records (expected: records <topic>)
             records nothing                     => there is no topic nothing
             journal 10                          => journal 10 (expected: journal)
+            all-records nothing                 => there is no topic nothing
+            check-strictly                      => the nodes record no history (expected: start --history)
             check orders                        => check orders (expected: check)
             report                              => report (expected: report <file>)
             report .                            => report: . (expected: a file, not a directory)
