@@ -394,7 +394,6 @@
                     <arg file="${project.basedir}/../testkit-runtime/src/standalone/start.sh"/>
                     <arg file="${project.build.directory}/${standalone.jar}"/>
                   </java>
-                  <chmod file="${project.build.directory}/${standalone.jar}" perm="755"/>
                 </target>
               </configuration>
             </execution>

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * Puts a shell script in front of a jar, so that the file is a program and still a jar.
@@ -30,7 +31,7 @@ public final class ProgramJar {
     /**
      * Runs the build step.
      *
-     * @param arguments the script, and the jar, which is replaced
+     * @param arguments the script, and the jar, which is replaced and made executable
      * @throws IOException if a file cannot be read or written
      */
     public static void main(String[] arguments) throws IOException {
@@ -46,6 +47,9 @@ public final class ProgramJar {
                 .put(archive);
         moveOffsets(program, script.length);
         Files.write(jar, program.array());
+        if (jar.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(jar, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
     }
 
     private static void moveOffsets(ByteBuffer program, int distance) {
