@@ -46,13 +46,23 @@ record ReplicaFiles(Path disk, String partition) {
     }
 
     private static ByteBuffer completeBatches(Path segment) {
-        try (FileChannel file = FileChannel.open(segment)) {
-            ByteBuffer bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());
+        try {
+            ByteBuffer bytes = read(segment);
             return bytes.slice(0, (int) end(bytes));
         } catch (NoSuchFileException deleted) {
             return ByteBuffer.allocate(0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A mapping needs no heap. But on Windows, the broker could neither truncate nor delete the file until the next garbage collection. */
+    private static ByteBuffer read(Path segment) throws IOException {
+        if (!segment.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return ByteBuffer.wrap(Files.readAllBytes(segment));
+        }
+        try (FileChannel file = FileChannel.open(segment)) {
+            return file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());
         }
     }
 
