@@ -64,10 +64,13 @@ final class ServerNode implements NodeProgram {
         peers.forEach(peer -> host.network()
                 .listen(
                         peer.address().peers().advertised(),
-                        own -> JoinedStreams.join(
-                                own,
+                        stream -> JoinedStreams.join(
+                                stream,
                                 handler -> host.network().connect(new NodeName(peer.name()), handler),
                                 peer.isController() ? () -> news.arrived(host) : () -> {})));
+        // A broker also calls itself, for example as the coordinator of a transaction. No link lies between.
+        ServerAddress.Ports own = server.address().peers();
+        host.network().listen(own.advertised(), stream -> JoinedStreams.join(stream, toProcess(own)));
         if (!server.isController()) {
             new EngineDoor(host, server.address().engine(), news).open();
         }
@@ -86,15 +89,15 @@ final class ServerNode implements NodeProgram {
         return isReady;
     }
 
+    private Function<StreamHandler, Stream> toProcess(ServerAddress.Ports ports) {
+        return handler -> host.network().connect(LiveNodes.ADDRESS, ports.process(), handler);
+    }
+
     private StreamHandler accept(Stream stream) {
-        ServerAddress.Ports ports = stream.isInternal()
-                ? server.address().peers()
-                : server.address().clients();
-        Function<StreamHandler, Stream> connect =
-                handler -> host.network().connect(LiveNodes.ADDRESS, ports.process(), handler);
         return stream.isInternal()
-                ? JoinedStreams.join(stream, connect)
-                : new RelayedClient(host, exchanges, stream, connect);
+                ? JoinedStreams.join(stream, toProcess(server.address().peers()))
+                : new RelayedClient(
+                        host, exchanges, stream, toProcess(server.address().clients()));
     }
 
     @Override

@@ -9,12 +9,14 @@ import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.CommittedRecord;
 import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TestkitException;
+import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.parity.client.OfferedVersions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -88,6 +90,48 @@ class RealKafkaEngineTest {
         cluster.await().leaderOf("orders", 0).isNot(leader);
         leader.resume();
         cluster.await().topic("orders").isFullyInSync();
+    }
+
+    /** The topic has a partition on each broker, so the coordinator must also reach itself. */
+    @Test
+    void recordsHasCommittedTransactionsOnly(
+            Cluster cluster, @ClientConfig("transactional.id=billing") KafkaProducer<String, String> producer) {
+        cluster.createTopic(TopicSpec.of("bills", 3, 3));
+        producer.initTransactions();
+        abortAndCommit(producer, "bills", 3);
+
+        assertThat(cluster.records("bills"))
+                .extracting(CommittedRecord::valueText)
+                .hasSize(3)
+                .containsOnly(Optional.of("committed"));
+        assertThat(cluster.allRecords("bills")).hasSize(6);
+        try (Cluster existing = Cluster.builder()
+                .engine("existing")
+                .defaultSettings(Map.of("embeddedcluster.bootstrap.servers", cluster.bootstrapServers()))
+                .topic(TopicSpec.of("refunds", 1, 3))
+                .start()) {
+            abortAndCommit(producer, "refunds", 1);
+
+            assertThat(existing.records("refunds"))
+                    .extracting(CommittedRecord::valueText)
+                    .containsExactly(Optional.of("committed"));
+            assertThat(existing.allRecords("refunds")).hasSize(2);
+        }
+    }
+
+    private static void abortAndCommit(KafkaProducer<String, String> producer, String topic, int partitionCount) {
+        for (String value : List.of("aborted", "committed")) {
+            producer.beginTransaction();
+            for (int partition = 0; partition < partitionCount; partition++) {
+                producer.send(new ProducerRecord<>(topic, partition, null, value));
+            }
+            producer.flush();
+            if (value.equals("aborted")) {
+                producer.abortTransaction();
+            } else {
+                producer.commitTransaction();
+            }
+        }
     }
 
     /** The hashes of these names are negative, and Kafka takes their absolute values. */
