@@ -107,6 +107,7 @@ class RealKafkaEngineTest {
         assertThat(cluster.allRecords("bills")).hasSize(6);
         try (Cluster existing = Cluster.builder()
                 .engine("existing")
+                .brokers(3)
                 .defaultSettings(Map.of("embeddedcluster.bootstrap.servers", cluster.bootstrapServers()))
                 .topic(TopicSpec.of("refunds", 1, 3))
                 .start()) {
