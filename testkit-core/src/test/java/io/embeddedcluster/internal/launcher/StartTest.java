@@ -52,9 +52,11 @@ class StartTest {
     private final List<Process> started = new ArrayList<>();
 
     @AfterEach
-    void end() {
-        // Windows cannot delete the file of a process that still runs.
-        started.forEach(process -> process.destroyForcibly().onExit().join());
+    void end() throws InterruptedException {
+        for (Process process : started) {
+            // Windows cannot delete a file of a dying process, and onExit() can return before the files are closed.
+            process.destroyForcibly().waitFor();
+        }
     }
 
     private Process start(String... arguments) throws IOException {
