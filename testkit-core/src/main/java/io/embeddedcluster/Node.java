@@ -60,6 +60,11 @@ public abstract sealed class Node implements ClusterNode permits Broker, QuorumN
         change(handle::powerLoss);
     }
 
+    @Override
+    public void vanish() {
+        change(handle::vanish);
+    }
+
     /**
      * {@inheritDoc}
      *

@@ -98,7 +98,7 @@ public final class PropertyClusters
                     .ifPresent(failure -> ClusterAtFailure.attachTo(failure, KafkaSystem.INSTANCE, stored.cluster()));
             return result;
         } finally {
-            stored.faults().testEnds();
+            stored.faults().testEnds(false);
         }
     }
 

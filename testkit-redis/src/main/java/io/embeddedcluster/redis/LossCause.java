@@ -8,7 +8,7 @@ public enum LossCause {
     /** The master did not know yet that a replica had replaced it, for example after a pause. */
     REPLACED,
 
-    /** The master ended before the replica that replaced it had received the write. */
+    /** The master that has the key now has not received the write, for example because the old master ended too early. */
     NOT_REPLICATED,
 
     /** A server came back with the data on its disk, and the write was not among it. */

@@ -27,10 +27,12 @@ public final class RedisCluster extends EngineHandle {
 
     private final RedisEngine engine;
     private final RedisFaults faults;
+    private final Optional<String> password;
 
-    RedisCluster(RedisEngine engine) {
+    RedisCluster(RedisEngine engine, Optional<String> password) {
         super(engine, RedisFaults.NO_RECORD_FILES);
         this.engine = engine;
+        this.password = password;
         this.faults = new RedisFaults(engine, activeFaults(), this::nodes);
     }
 
@@ -57,6 +59,11 @@ public final class RedisCluster extends EngineHandle {
     /** {@return the addresses of all servers, as {@code host:port,host:port}} */
     public String addresses() {
         return nodes().stream().map(ClusterNode::address).collect(Collectors.joining(","));
+    }
+
+    /** {@return the config {@code requirepass} with which the servers have started; empty if clients need no password} */
+    public Optional<String> password() {
+        return password;
     }
 
     /**
@@ -118,6 +125,21 @@ public final class RedisCluster extends EngineHandle {
         return Optional.of(history()).filter(History::isRecording);
     }
 
+    /** Starts these servers unless they run already. If all servers run then, waits until they serve all keys and the replicas have caught up. */
+    @Override
+    public void restart(List<? extends ClusterNode> absent) {
+        super.restart(absent);
+        if (!absent.isEmpty() && nodes().stream().allMatch(node -> node.isRunning() && !node.isPaused())) {
+            await().until("all servers have recovered", () -> topology().hasRecovered());
+        }
+    }
+
+    /** Leaves the writes that are lost by now out of {@link #lostWrites()} and of the findings. JUnit calls this between two tests. */
+    @Override
+    public void forgetEarlierTests() {
+        engine.forgetLosses();
+    }
+
     @Override
     public String describe() {
         return super.describe() + (engine.isClosed() ? "" : engine.topology().describe());
@@ -135,7 +157,7 @@ public final class RedisCluster extends EngineHandle {
     /**
      * Returns the writes that servers have acknowledged to clients, but that the present data does not contain, sorted by server and time. Redis
      * allows most such losses, so {@link #check()} accepts them. Call this method when all faults are over. A server remembers only its last 100,000
-     * writes.
+     * writes. With JUnit, the list leaves out the losses of earlier tests, unless the class orders its methods.
      *
      * @throws IllegalStateException if no running master has the slot of a write
      */

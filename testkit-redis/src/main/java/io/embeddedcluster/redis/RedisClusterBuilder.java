@@ -6,6 +6,8 @@ import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -25,11 +27,10 @@ public final class RedisClusterBuilder {
     /** The configs that follow from the number of servers. */
     private static final Set<String> OWN_CONFIGS = Set.of("cluster-enabled", "replicaof");
 
-    private final Map<String, String> config =
-            new TreeMap<>(Map.of("appendonly", "yes", "appendfsync", "everysec", "cluster-node-timeout", "1000"));
+    private final Map<String, String> config = new TreeMap<>(Map.of("cluster-node-timeout", "1000"));
     private boolean isCluster = true;
-    private int masters = 3;
-    private int replicasPerMaster = 1;
+    private OptionalInt masters = OptionalInt.empty();
+    private OptionalInt replicasPerMaster = OptionalInt.empty();
     private boolean hasHistory;
     private long seed;
 
@@ -42,29 +43,29 @@ public final class RedisClusterBuilder {
      *     cluster there is 1 master
      */
     public RedisClusterBuilder masters(int count) {
-        masters = inRange("masters", count, 1, isCluster ? MAX_MASTERS : 1);
+        masters = OptionalInt.of(inRange("masters", count, 1, isCluster ? MAX_MASTERS : 1));
         return this;
     }
 
     /**
      * Sets how many replicas copy each master.
      *
-     * @param count 0 to {@value #MAX_REPLICAS}; 1 by default
+     * @param count 0 to {@value #MAX_REPLICAS}; 1 by default, and 0 without a cluster
      */
     public RedisClusterBuilder replicasPerMaster(int count) {
-        replicasPerMaster = inRange("replicasPerMaster", count, 0, MAX_REPLICAS);
+        replicasPerMaster = OptionalInt.of(inRange("replicasPerMaster", count, 0, MAX_REPLICAS));
         return this;
     }
 
     /**
-     * Starts one server without Redis Cluster: it has all keys, and no other server replaces it. {@link #replicasPerMaster} after this method
-     * gives it replicas.
+     * Starts one server without Redis Cluster: it has all keys, and no other server replaces it. {@link #replicasPerMaster} gives it
+     * replicas.
+     *
+     * @throws IllegalArgumentException if several masters were asked for
      */
     public RedisClusterBuilder singleServer() {
         isCluster = false;
-        masters = 1;
-        replicasPerMaster = 0;
-        return this;
+        return masters(masters.orElse(1));
     }
 
     /** Sets when the servers sync their append-only files; {@link AppendFsync#EVERYSEC} by default. */
@@ -112,14 +113,27 @@ public final class RedisClusterBuilder {
     /** Starts the servers, and returns when they serve clients. */
     public RedisCluster start() {
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
+        int masterCount = masters.orElse(3);
+        RedisEngine engine = isCluster
+                ? RedisEngine.cluster(
+                        seed, masterCount, masterCount * (1 + replicasPerMaster.orElse(1)), withDefaults())
+                : new RedisEngine(seed, replicasPerMaster.orElse(0), withDefaults());
         RedisCluster redis = new RedisCluster(
-                isCluster
-                        ? RedisEngine.cluster(seed, masters, masters * (1 + replicasPerMaster), config)
-                        : new RedisEngine(seed, replicasPerMaster, config));
+                engine, Optional.ofNullable(config.get("requirepass")).filter(password -> !password.isEmpty()));
         if (isRecorded) {
             redis.history().start();
         }
         return redis;
+    }
+
+    /** Clients such as Redisson wait for an append-only file if they see one. They must not wait long for a file that the test has not asked for. */
+    private Map<String, String> withDefaults() {
+        Map<String, String> all = new TreeMap<>(config);
+        if (!config.containsKey("appendonly") && !config.containsKey("appendfsync")) {
+            all.putIfAbsent("aof-sync-on-wait", "yes");
+        }
+        all.putIfAbsent("appendonly", "yes");
+        return all;
     }
 
     private static int inRange(String name, int value, int least, int most) {

@@ -5,30 +5,51 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
+import io.embeddedcluster.redis.internal.command.CommandNames;
+import io.embeddedcluster.redis.internal.data.Glob;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Injects faults into the requests of one command. Immutable. Threading: any thread but an event loop. */
 public final class RedisCommandFaults extends RequestInjector<RedisCommandFaults> {
 
+    private final String command;
     private final Optional<String> selectedKey;
 
-    RedisCommandFaults(RequestChoice choice, Optional<String> selectedKey) {
+    RedisCommandFaults(RequestChoice choice, String command, Optional<String> selectedKey) {
         super(choice);
+        this.command = command;
         this.selectedKey = selectedKey;
     }
 
     @Override
     protected RedisCommandFaults with(RequestChoice other) {
-        return new RedisCommandFaults(other, selectedKey);
+        return new RedisCommandFaults(other, command, selectedKey);
     }
 
-    /** Selects the requests that name this key. */
+    /**
+     * Selects the requests that name this key.
+     *
+     * @param key with {@code *} or {@code ?}, also a pattern as for {@code KEYS}, such as {@code cart:*}
+     * @throws IllegalArgumentException if the command has no keys
+     */
     public RedisCommandFaults key(String key) {
-        RequestSubject wanted = new RequestSubject("key", key);
+        if (!CommandNames.hasKeys(command)) {
+            throw new IllegalArgumentException(
+                    "key: " + key + ", but " + command + " has no keys (expected: no choice by key)");
+        }
+        boolean isPattern = key.contains("*") || key.contains("?");
+        Predicate<RequestSubject> isWanted = named ->
+                named.name().equals(key) || (isPattern && new Glob(Bytes.of(key)).matches(Bytes.of(named.name())));
         return new RedisCommandFaults(
-                choice().about("key", key, request -> request.subjects().contains(wanted)), Optional.of(key));
+                choice().about(
+                                "key",
+                                key,
+                                request -> request.subjects().stream().anyMatch(isWanted)),
+                command,
+                isPattern ? Optional.empty() : Optional.of(key));
     }
 
     /**
@@ -45,11 +66,11 @@ public final class RedisCommandFaults extends RequestInjector<RedisCommandFaults
      * Makes the server answer that the slot of the key has moved to another server, instead of running the command. The slot does not move, so
      * the other server sends the client back.
      *
-     * @throws IllegalStateException if {@link #key} has not selected a key
+     * @throws IllegalStateException if {@link #key} has not selected one key
      */
     public Fault answerMovedTo(ClusterNode other) {
-        String key = selectedKey.orElseThrow(() ->
-                new IllegalStateException("MOVED names the slot of a key (expected: key(...) before answerMovedTo)"));
+        String key = selectedKey.orElseThrow(() -> new IllegalStateException(
+                "MOVED names the slot of a key (expected: key(...) before answerMovedTo, without a pattern)"));
         return answer("MOVED " + HashSlot.of(Bytes.of(key)) + " " + other.address());
     }
 }

@@ -11,8 +11,11 @@ import java.util.function.Supplier;
 /** Injects faults into Redis servers. Threading: any thread but an event loop. */
 public final class RedisFaults extends FaultInjector {
 
-    /** Redis has no topics, so no files have the records of one. */
-    static final RecordFiles NO_RECORD_FILES = (node, topic) -> file -> false;
+    /** Refuses the faults that damage the records of a topic. */
+    static final RecordFiles NO_RECORD_FILES = (node, topic) -> {
+        throw new IllegalArgumentException(
+                "topic: " + topic + ", but Redis has no topics (expected: another fault of the disk, such as tears)");
+    };
 
     private final RedisEngine engine;
     private final ActiveFaults active;

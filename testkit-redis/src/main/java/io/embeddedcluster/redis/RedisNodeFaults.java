@@ -1,9 +1,11 @@
 package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.NodeInjector;
+import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,11 +28,16 @@ public final class RedisNodeFaults extends NodeInjector {
     /**
      * Selects the requests of one command.
      *
-     * @param name of the command, as in {@code SET}
+     * @param name the first word of the command, as in {@code SET} or {@code CLUSTER}
+     * @throws IllegalArgumentException if the servers have no such command
      */
     public RedisCommandFaults command(String name) {
         String command = name.toUpperCase(Locale.ROOT);
-        return new RedisCommandFaults(requests(command, Set.of(command)), Optional.empty());
+        if (!CommandNames.all().contains(command)) {
+            throw new IllegalArgumentException("command: " + name + " (expected: the first word of a command, such as "
+                    + SimilarNames.of(command.split(" ", 2)[0], CommandNames.all()) + ")");
+        }
+        return new RedisCommandFaults(requests(command, Set.of(command)), command, Optional.empty());
     }
 
     /**

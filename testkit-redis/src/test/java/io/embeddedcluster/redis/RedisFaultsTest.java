@@ -71,7 +71,8 @@ class RedisFaultsTest {
     @Test
     void movedNeedsAKey() {
         assertThatThrownBy(() -> redis.faults().on(master).command("GET").answerMovedTo(other))
-                .hasMessage("MOVED names the slot of a key (expected: key(...) before answerMovedTo)");
+                .hasMessage(
+                        "MOVED names the slot of a key (expected: key(...) before answerMovedTo, without a pattern)");
     }
 
     @Test

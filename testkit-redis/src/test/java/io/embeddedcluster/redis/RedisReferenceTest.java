@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * Checks that the part of {@code docs/reference.md} about Redis matches the answers of a server. To write this part again, run this test with
@@ -23,6 +26,8 @@ import redis.clients.jedis.Jedis;
 class RedisReferenceTest {
 
     private static final Path PAGE = Path.of("../docs/reference.md");
+    private static final Path NAMES =
+            Path.of("src/main/resources/io/embeddedcluster/redis/internal/command/commands.properties");
     private static final String BEGINNING = "\n## Redis commands\n";
 
     @Test
@@ -35,6 +40,32 @@ class RedisReferenceTest {
         assertThat(Files.readString(PAGE))
                 .as("the page that matches the server; run this test with -Dreference.rewrite to write it")
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void theNamesForFaultsMatchTheServer() throws IOException {
+        Map<String, String> kinds = new TreeMap<>();
+        try (RedisCluster redis = RedisCluster.builder().singleServer().start();
+                Jedis client = new Jedis(HostAndPort.from(redis.node(1).address()))) {
+            for (String name : client.commandList()) {
+                List<?> facts = (List<?>) ((List<?>) client.sendCommand(Protocol.Command.COMMAND, "INFO", name)).get(0);
+                boolean hasKeys = !facts.get(3).equals(0L)
+                        || ((List<?>) facts.get(2))
+                                .stream()
+                                        .anyMatch(flag -> SafeEncoder.encode((byte[]) flag)
+                                                .equals("movablekeys"));
+                kinds.merge(
+                        name.split("\\|", 2)[0].toUpperCase(Locale.ROOT),
+                        hasKeys ? "keys" : "none",
+                        (one, other) -> one.equals("keys") ? one : other);
+            }
+        }
+        String expected = kinds.entrySet().stream().map(entry -> entry + "\n").collect(Collectors.joining());
+        if (System.getProperty("reference.rewrite") != null) {
+            Files.writeString(NAMES, expected);
+        }
+
+        assertThat(NAMES).hasContent(expected);
     }
 
     private static String part() throws IOException {

@@ -24,19 +24,30 @@ public interface ClusterNode extends FaultTarget {
     boolean isPaused();
 
     /**
-     * Ends the node as {@code kill -9} does: its connections are reset, and its memory is lost. The data that it wrote to disk is kept,
-     * synced or not.
+     * Ends the node as {@code kill -9} does: its memory is lost, and the data that it wrote to disk is kept, synced or not. Its connections
+     * are closed after the data that it has sent. A connection is reset if the node has not read all data of the client.
      *
      * @throws IllegalStateException if the node is down
      */
     void kill();
 
     /**
-     * Ends the node as a loss of power does: its memory is lost, and all data that was not synced to disk.
+     * Ends the node as a loss of power does: its memory is lost, all data that was not synced to disk, and all data that a fault
+     * holds or delays on its links. Its connections are reset at once; see {@link #vanish} for a machine that sends nothing.
      *
      * @throws IllegalStateException if the node is down
      */
     void powerLoss();
+
+    /**
+     * Ends the node as {@link #powerLoss} does, but its machine goes silent: connections stay open, and new connections get no answer. After
+     * {@link #start}, an old connection is reset as soon as its client has sent data. So a client that only waits for data waits for ever.
+     *
+     * @throws IllegalStateException if the node is down
+     */
+    default void vanish() {
+        throw LaterMethod.missingIn(this, "vanish");
+    }
 
     /**
      * Stops the node in order: it hands over its leaderships and syncs its disk. If no other node can take over within 10 seconds, the

@@ -27,7 +27,7 @@ final class JournalKinds {
             shutdown-timed-out start start-failed stopped tls-refused topic-created topic-deleted topic-not-created
             token-not-issued token-refused
             user-added user-credential-changed
-            user-password-changed user-removed weak-producer wipe zk-connection-lost zk-session-expired
+            user-password-changed user-removed vanish weak-producer wipe zk-connection-lost zk-session-expired
             znode-malformed znode-refused
             client-throttled quota-removed quota-set
             """.strip().split("\\s+")));

@@ -44,6 +44,11 @@ public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> 
     /** Serves the request, and resets the connection instead of answering. */
     Fault serveAndReset();
 
+    /** Serves the request, and closes the connection instead of answering; some clients then send the request again without an error. */
+    default Fault serveAndClose() {
+        throw LaterMethod.missingIn(this, "serveAndClose");
+    }
+
     /** Kills the node instead of serving the request. The node stays down until the test starts it. */
     Fault crash();
 

@@ -32,6 +32,7 @@ public interface History {
      * Compares the operations with the data of the nodes.
      *
      * @return the findings, the most serious first, including the anomalies of the latest check of each list of effects; at most 100 of each name
+     * @throws IllegalStateException if the nodes do not record
      */
     List<Finding> findings();
 
@@ -43,9 +44,7 @@ public interface History {
      * @throws IllegalStateException if the nodes do not record
      */
     default void requireNoFindings() {
-        if (!isRecording()) {
-            throw new IllegalStateException("the nodes record no history (expected: history = true)");
-        }
+
         List<Finding> findings = findings();
         if (!findings.isEmpty()) {
             throw new AssertionError(findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));

@@ -6,7 +6,9 @@ import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -26,14 +28,17 @@ record RedisConnection<T>(Class<T> type) {
                 "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails");
     }
 
-    T to(RedisCluster redis) {
+    /** @param database the index of the database that the application's own properties select */
+    T to(RedisCluster redis, int database) {
         String method = redis.isCluster() ? "getCluster" : "getStandalone";
-        Object addresses = redis.isCluster() ? cluster(redis) : standalone(redis.node(1));
+        Object addresses = redis.isCluster() ? cluster(redis) : standalone(redis.node(1), database);
+        Map<String, Object> answers = new HashMap<>(Map.of(method, addresses));
+        redis.password().ifPresent(password -> answers.put("getPassword", password));
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, called, arguments) -> called.getName().equals(method)
-                        ? addresses
+                (proxy, called, arguments) -> answers.containsKey(called.getName())
+                        ? answers.get(called.getName())
                         : called.isDefault()
                                 ? InvocationHandler.invokeDefault(proxy, called, arguments)
                                 : called.invoke(addresses, arguments)));
@@ -53,12 +58,13 @@ record RedisConnection<T>(Class<T> type) {
         }
     }
 
-    private Object standalone(ClusterNode node) {
+    private Object standalone(ClusterNode node, int database) {
         return ReflectionUtils.invokeMethod(
-                ClassUtils.getMethod(nested("Standalone"), "of", String.class, int.class),
+                ClassUtils.getMethod(nested("Standalone"), "of", String.class, int.class, int.class),
                 null,
                 host(node),
-                port(node));
+                port(node),
+                database);
     }
 
     private Class<?> nested(String name) {

@@ -4,6 +4,8 @@ import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.Node;
+import io.embeddedcluster.PartitionView;
+import io.embeddedcluster.ReplicaView;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Faults;
@@ -13,6 +15,7 @@ import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Adapts a {@link Cluster} to the interface that the JUnit extension and the stand-alone program use for every system. Threading: any
@@ -52,21 +55,34 @@ public record KafkaHandle(Cluster cluster) implements ClusterHandle {
         return cluster.nodes();
     }
 
-    /**
-     * Starts quorum nodes before brokers, because brokers are their clients. If there are brokers, waits until they are registered and all
-     * replicas are in sync.
-     */
+    /** Starts quorum nodes before brokers, because brokers are their clients. Then waits until the brokers are registered and in sync. */
     @Override
-    public void restart(List<? extends ClusterNode> stopped) {
+    public void restart(List<? extends ClusterNode> absent) {
         List<Broker> brokers =
-                cluster.brokers().stream().filter(stopped::contains).toList();
-        cluster.quorum().stream().filter(stopped::contains).forEach(Node::start);
-        brokers.forEach(Node::start);
+                cluster.brokers().stream().filter(absent::contains).toList();
+        Stream.concat(cluster.quorum().stream().filter(absent::contains), brokers.stream())
+                .filter(node -> !node.isRunning())
+                .forEach(Node::start);
         brokers.forEach(cluster.await()::registered);
         if (!brokers.isEmpty()) {
-            cluster.topics()
-                    .forEach(topic -> cluster.await().topic(topic.name()).isFullyInSync());
+            cluster.await()
+                    .until(
+                            brokers + " are in sync",
+                            () -> cluster.topics().stream()
+                                    .flatMap(topic -> topic.partitions().stream())
+                                    .allMatch(KafkaHandle::hasRecovered));
         }
+    }
+
+    /** Other brokers may stay down. Then the partition can lack a leader, and only its running replicas can be in sync. */
+    private static boolean hasRecovered(PartitionView partition) {
+        List<Integer> running = partition.replicas().stream()
+                .filter(ReplicaView::isRunning)
+                .map(ReplicaView::broker)
+                .toList();
+        return running.size() == partition.replicas().size()
+                ? partition.isFullyInSync()
+                : partition.leader().isEmpty() || partition.isr().containsAll(running);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.junit.InjectedResource;
 import io.embeddedcluster.redis.RedisCluster;
 import io.lettuce.core.AbstractRedisClient;
@@ -28,7 +29,7 @@ final class LettuceClients {
     }
 
     private static RedisClient single(RedisCluster redis) {
-        return RedisClient.create(uri(redis.node(1).address()));
+        return RedisClient.create(uri(redis, redis.node(1)));
     }
 
     static InjectedResource clusterClient(RedisCluster redis) {
@@ -44,7 +45,7 @@ final class LettuceClients {
 
     private static RedisClusterClient cluster(RedisCluster redis) {
         List<RedisURI> addresses =
-                redis.nodes().stream().map(node -> uri(node.address())).toList();
+                redis.nodes().stream().map(node -> uri(redis, node)).toList();
         return RedisClusterClient.create(addresses);
     }
 
@@ -53,7 +54,9 @@ final class LettuceClients {
         client.shutdown();
     }
 
-    private static RedisURI uri(String address) {
-        return RedisURI.create("redis://" + address);
+    private static RedisURI uri(RedisCluster redis, ClusterNode node) {
+        RedisURI.Builder uri = RedisURI.builder(RedisURI.create("redis://" + node.address()));
+        redis.password().ifPresent(password -> uri.withPassword(password.toCharArray()));
+        return uri.build();
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Replies of Redis 7.2 that the real server in our tests, which is older, gives in another way. Source: the code of Redis 7.2.5. */
+/** Replies about streams that Redis 7.2 has changed. */
 class NewerStreamRepliesTest {
 
     private RedisCluster ours;

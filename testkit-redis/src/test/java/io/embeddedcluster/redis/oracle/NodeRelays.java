@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Relays between real Redis servers, which can cut one server off. Clients use the ports of the servers, so they still reach this server. */
 final class NodeRelays implements AutoCloseable {
 
-    /** observed: in 7.0.15, the id of the sender ends within so many bytes of each message on the bus. */
+    /** observed: the id of the sender ends within so many bytes of each message on the bus. */
     private static final int SENDER_END = 80;
 
     private final List<ServerSocket> listeners = new CopyOnWriteArrayList<>();

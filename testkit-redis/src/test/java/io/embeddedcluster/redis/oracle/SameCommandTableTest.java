@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,9 +22,6 @@ class SameCommandTableTest {
     private static final Pattern COMPARED =
             Pattern.compile("\\*\\d+\r\n(\\*10\r\n\\$.*?(:-?\\d+\r\n){3})", Pattern.DOTALL);
 
-    /** Since version 7.2, these commands have another argument. */
-    private static final Set<String> WITH_MORE_ARGUMENTS = Set.of("zrank", "zrevrank");
-
     @Test
     void commandsHaveTheSameArityFlagsAndKeys() throws IOException {
         List<String> differences = new ArrayList<>();
@@ -35,13 +31,11 @@ class SameCommandTableTest {
             try (RawClient atReal = new RawClient(real.address());
                     RawClient atOurs = new RawClient(new InetSocketAddress(address[0], Integer.parseInt(address[1])))) {
                 String names = atOurs.ask(command("COMMAND", "LIST"));
-                for (String name : names.lines()
-                        .filter(line -> line.matches("[a-z].*") && !WITH_MORE_ARGUMENTS.contains(line))
-                        .toList()) {
+                for (String name :
+                        names.lines().filter(line -> line.matches("[a-z].*")).toList()) {
                     String expected = compared(atReal.ask(command("COMMAND", "INFO", name)));
                     String actual = compared(atOurs.ask(command("COMMAND", "INFO", name)));
-                    // Commands that came with version 7.2 are unknown to the real server.
-                    if (!expected.isEmpty() && !actual.equals(expected)) {
+                    if (!actual.equals(expected)) {
                         differences.add(actual + " but expected " + expected);
                     }
                 }

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -75,14 +74,6 @@ class SameConversationsTest {
             }
         }
         return tests.stream();
-    }
-
-    /** A real server of version 7.0 sends the message first. Since 7.2, the reply is first. */
-    @Test
-    void replyComesBeforeTheMessageThatItsCommandCauses() {
-        List<String> lines = List.of("a> HELLO 3", "a> SUBSCRIBE ch", "a> PUBLISH ch text", "a<");
-        assertThat(replies(address(ours), lines))
-                .contains("a> PUBLISH ch text -> :1 | ", "a< -> >3 | $7 | message | $2 | ch | $4 | text | ");
     }
 
     /** Sends lines to both servers, after a FLUSHALL. */

@@ -89,9 +89,8 @@ class SameRepliesTest {
                 boolean isUnordered = command.startsWith("~");
                 List<Bytes> request = parse(isUnordered ? command.substring(1) : command);
                 String reply = atOurs.ask(request);
-                String realReply = atReal.ask(request);
-                String expected = Scores.inShortForm(realReply, reply);
-                if (reply.equals(realReply)) {
+                String expected = atReal.ask(request);
+                if (reply.equals(expected)) {
                     same.put(command, reply);
                 }
                 if (isUnordered) {

@@ -38,7 +38,6 @@ class ScriptsTest {
         }
     }
 
-    /** A real server of version 7.0 refuses these commands. Since 7.2, they run, but do not wait. */
     @Test
     void commandsDoNotWaitInAScript() throws IOException {
         try (RedisEngine engine = new RedisEngine(1, 0, Map.of());

@@ -20,7 +20,7 @@ class StreamTimesTest {
     /** A time since 1970 or an idle time, after a text and before another number or at the end of a field. */
     private static final Pattern IDLE_OF_ENTRY = Pattern.compile("(?<=\r\n):(\\d+)(?=\r\n:\\d+\r\n)");
 
-    private static final Pattern NAMED_TIME = Pattern.compile("(?<=(\r\nidle|-time)\r\n):(\\d+)");
+    private static final Pattern NAMED_TIME = Pattern.compile("(?<=(\r\nidle|\r\ninactive|-time)\r\n):(\\d+)");
 
     private RealRedis real;
     private RedisCluster ours;
@@ -114,17 +114,10 @@ class StreamTimesTest {
 
     private void compare(String... commands) throws Exception {
         for (String command : commands) {
-            assertThat(rounded(as70(atOurs.ask(SameRepliesTest.parse(command)))))
+            assertThat(rounded(atOurs.ask(SameRepliesTest.parse(command))))
                     .as(command)
                     .isEqualTo(rounded(atReal.ask(SameRepliesTest.parse(command))));
         }
-    }
-
-    /** {@return a reply without the fields that Redis has since 7.2} */
-    private static String as70(String reply) {
-        return reply.replaceAll("\\$8\r\ninactive\r\n:-?\\d+\r\n|\\$11\r\nactive-time\r\n:-?\\d+\r\n", "")
-                .replaceAll("\\*8(?=\r\n\\$4\r\nname\r\n\\$1\r\n.\r\n\\$7\r\npending)", "*6")
-                .replaceAll("\\*10(?=\r\n\\$4\r\nname\r\n\\$1\r\n.\r\n\\$9\r\nseen-time)", "*8");
     }
 
     private static String rounded(String reply) {

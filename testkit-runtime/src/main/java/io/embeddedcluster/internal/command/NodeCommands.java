@@ -22,6 +22,7 @@ public final class NodeCommands {
         commands.ask("status", 0, words -> status());
         onNode(commands, "kill", ClusterNode::kill);
         onNode(commands, "power-loss", ClusterNode::powerLoss);
+        onNode(commands, "vanish", ClusterNode::vanish);
         onNode(commands, "shutdown", ClusterNode::shutdown);
         onNode(commands, "start", ClusterNode::start);
         onNode(commands, "pause", ClusterNode::pause);

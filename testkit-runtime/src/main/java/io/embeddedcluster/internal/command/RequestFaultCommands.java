@@ -36,6 +36,7 @@ public final class RequestFaultCommands {
         add(commands, "deliver-twice", RequestFaults::deliverTwice);
         add(commands, "drop-response", RequestFaults::dropResponse);
         add(commands, "serve-and-reset", RequestFaults::serveAndReset);
+        add(commands, "serve-and-close", RequestFaults::serveAndClose);
         add(commands, "crash", RequestFaults::crash);
         add(commands, "serve-and-crash", RequestFaults::serveAndCrash);
         add(commands, "delay-request", "<time>", (chosen, word) -> chosen.delayRequest(Quantities.time(word)));

@@ -36,13 +36,16 @@ public interface ClusterHandle extends AutoCloseable {
     List<? extends ClusterNode> nodes();
 
     /**
-     * Starts stopped nodes again, and returns when they take part in the cluster.
+     * Starts these nodes unless they run already, and returns when they take part in the cluster.
      *
      * @throws RuntimeException if a node cannot be started, or does not take part in time; the message shows the state of the cluster
      */
-    default void restart(List<? extends ClusterNode> stopped) {
-        stopped.forEach(ClusterNode::start);
+    default void restart(List<? extends ClusterNode> absent) {
+        absent.stream().filter(node -> !node.isRunning()).forEach(ClusterNode::start);
     }
+
+    /** Called between two tests. The cluster no longer reports the losses of data that it reports now. */
+    default void forgetEarlierTests() {}
 
     /**
      * Compares what the nodes promised to clients with what the nodes have.

@@ -44,6 +44,13 @@ public interface NodeControl {
     void powerLoss();
 
     /**
+     * As {@link #powerLoss}, but no peer gets an answer until the node starts again.
+     *
+     * @throws IllegalStateException if the node is down
+     */
+    void vanish();
+
+    /**
      * Stops the node in order: it hands over its leaderships first. If this takes too long, the node ends nevertheless.
      *
      * @throws IllegalStateException if the node is down or paused

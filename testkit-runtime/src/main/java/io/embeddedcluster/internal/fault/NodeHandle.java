@@ -59,6 +59,11 @@ public class NodeHandle implements ClusterNode {
     }
 
     @Override
+    public final void vanish() {
+        change(NodeCapability.POWER_LOSS, "vanishing of", control::vanish);
+    }
+
+    @Override
     public final void shutdown() {
         change(NodeCapability.SHUTDOWN, "shutdown of", control::shutdown);
     }

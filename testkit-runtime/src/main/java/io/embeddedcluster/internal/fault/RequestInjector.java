@@ -99,6 +99,11 @@ public abstract class RequestInjector<S extends RequestFaults<S>> implements Req
     }
 
     @Override
+    public final Fault serveAndClose() {
+        return ofAnswer("serve and close", new Verdict.Close("a fault closes the connection"));
+    }
+
+    @Override
     public final Fault crash() {
         return choice.disturb("crash", new Verdict.Drop(), AnswerVerdict.PASS, true, () -> {});
     }

@@ -24,4 +24,15 @@ public final class HistorySetting {
         }
         return value.equals("true");
     }
+
+    /**
+     * Refuses a question that needs a history. An empty answer would look like a good result.
+     *
+     * @throws IllegalStateException if the nodes do not record
+     */
+    public static void requireOn(boolean isRecording) {
+        if (!isRecording) {
+            throw new IllegalStateException("the nodes record no history (expected: history = true)");
+        }
+    }
 }

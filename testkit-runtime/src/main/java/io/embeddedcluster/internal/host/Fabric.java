@@ -97,6 +97,18 @@ public final class Fabric {
         return List.copyOf(links.values());
     }
 
+    /**
+     * Drops the data that a node has sent and that links still hold. A machine without power cannot send this data again. Threading: the event
+     * loop of the node; the method does not wait.
+     */
+    public void dropHeldDataOf(NodeName sender) {
+        for (Link link : links.values()) {
+            if (link.name().startsWith(sender.value() + "->")) {
+                link.owner().execute(link::dropHeldData);
+            }
+        }
+    }
+
     /** Installs one rule on several links. */
     public void install(LinkRule rule, List<Link> links) {
         onEach(links, link -> link.install(rule));

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,21 @@ public final class Link {
             change.run();
             rules.add(place, rule);
         }
+    }
+
+    /** Drops all held data. The beginnings and ends of connections stay, so that no receiver waits for ever. */
+    void dropHeldData() {
+        for (Deque<Delivery> waiting : held.values()) {
+            for (Iterator<Delivery> deliveries = waiting.iterator(); deliveries.hasNext(); ) {
+                Packet packet = deliveries.next().packet;
+                if (packet.bytes().hasRemaining()) {
+                    deliveries.remove();
+                    heldCount--;
+                    packet.discard();
+                }
+            }
+        }
+        releaseAll();
     }
 
     private void releaseAll() {

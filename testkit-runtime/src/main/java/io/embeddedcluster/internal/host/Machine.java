@@ -51,12 +51,8 @@ public abstract class Machine<H extends Machine.Run & Host> {
         /** Ends the pause. The events that arrived during the pause are handled first. */
         void resume();
 
-        /**
-         * Ends the run.
-         *
-         * @param reset true to reset the streams; false to close them after all data is sent
-         */
-        void end(boolean reset);
+        /** Ends the run. */
+        void end(RunEnd how);
     }
 
     /** {@return the name of the node} */
@@ -109,30 +105,30 @@ public abstract class Machine<H extends Machine.Run & Host> {
     /** Runs the first task of a run. */
     protected abstract void begin(H run, int number, Runnable task);
 
-    /** Kills the node: resets all its streams and forgets everything that waits. All written data stays on the disk. */
+    /** Kills the node: ends all its streams and forgets everything that waits. All written data stays on the disk. */
     public final void crash() {
-        end(true);
+        end(RunEnd.KILL);
         disk.crash();
     }
 
     /** Simulates a power loss: kills the node, and the disk loses everything that was not synced. */
     public final void powerLoss() {
-        end(true);
+        end(RunEnd.POWER_LOSS);
         disk.powerLoss();
     }
 
     /** Stops the node: closes its streams after all data is sent. All written data stays on the disk. */
     public final void end() {
-        end(false);
+        end(RunEnd.SHUTDOWN);
         disk.crash();
     }
 
     /** Ends the run, if there is one, and does not touch the disk. */
-    protected final void end(boolean reset) {
+    protected final void end(RunEnd how) {
         H ending = host;
         host = null;
         if (ending != null) {
-            ending.end(reset);
+            ending.end(how);
         }
     }
 

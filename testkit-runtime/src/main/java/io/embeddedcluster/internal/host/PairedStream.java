@@ -220,6 +220,15 @@ public abstract class PairedStream<H> implements Stream {
         }
     }
 
+    /** Ends the stream together with the run of its node. A reset tells the other node that the process has died. */
+    public final void end(RunEnd how) {
+        if (how == RunEnd.SHUTDOWN) {
+            close();
+        } else {
+            reset();
+        }
+    }
+
     /** Ends this stream, and drops data that the node has not read. */
     private void ended(String reason) {
         ended(StreamHandler::onClosed, reason);

@@ -162,7 +162,14 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
         if (usedBy.getTestMethod().isEmpty()) {
             store(usedBy).put(heldKey(), true);
         }
-        return stored().cluster();
+        StoredCluster<C> stored = stored();
+        stored.nodes().bringBack();
+        return stored.cluster();
+    }
+
+    /** Starts the nodes that an earlier test has left down, if the cluster runs already. */
+    void bringBackNodes() {
+        running().ifPresent(stored -> stored.nodes().bringBack());
     }
 
     /**

@@ -2,11 +2,14 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
 import java.lang.reflect.Method;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Starts the cluster of a test before the test, and removes the faults of the test after it. */
 abstract class ClusterLifecycle extends FailureReports implements BeforeEachCallback, AfterEachCallback {
@@ -86,7 +89,18 @@ abstract class ClusterLifecycle extends FailureReports implements BeforeEachCall
     public void afterEach(ExtensionContext context) {
         FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FaultCleanup.class, FaultCleanup.class);
         if (faults != null) {
-            faults.testEnds();
+            faults.testEnds(ordersItsMethods(context));
         }
+    }
+
+    /** The tests of such a class can be the steps of one story, in which one step kills a node and a later step starts it. */
+    private static boolean ordersItsMethods(ExtensionContext context) {
+        return context.getTestClass().isPresent()
+                && (AnnotationSupport.findAnnotation(context.getTestClass(), TestMethodOrder.class)
+                                .filter(order -> order.value() != MethodOrderer.Random.class)
+                                .isPresent()
+                        || context.getParent()
+                                .filter(ClusterLifecycle::ordersItsMethods)
+                                .isPresent());
     }
 }

@@ -38,7 +38,10 @@ public abstract class SystemExtension extends ClusterLifecycle
         if (!isInCharge(context)) {
             return;
         }
-        ClusterDeclaration.find(system, context).ifPresent(ClusterDeclaration::check);
+        ClusterDeclaration.find(system, context).ifPresent(declaration -> {
+            declaration.check();
+            declaration.bringBackNodes();
+        });
         checkFields(context.getRequiredTestClass());
         // Does not start the cluster yet, because all methods of the class may be disabled.
         List<Field> fields = markedFields.ofClass(context.getRequiredTestClass());

@@ -49,6 +49,7 @@ final class NodeLanes {
         switch (entry.kind()) {
             case "kill" -> down(entry, node, "killed");
             case "power-loss" -> down(entry, node, "without power");
+            case "vanish" -> down(entry, node, "vanished");
             case "stopped" -> down(entry, node, "shut down");
             case "start-failed", "process-ended" -> down(entry, node, "down");
             case "pause" -> node.begin(PROCESS, Span.at(Details.micros(entry), Kind.PAUSED, "paused", "", ""));

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.UnusedChecks;
+import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
@@ -95,6 +96,7 @@ final class BrokerHistory implements KafkaHistory {
 
     @Override
     public List<Finding> findings() {
+        HistorySetting.requireOn(recording.isOn());
         List<Finding> findings = new ArrayList<>();
         new TreeMap<>(latestOfEffects).values().forEach(findings::addAll);
         findings.addAll(findingsOfClients());

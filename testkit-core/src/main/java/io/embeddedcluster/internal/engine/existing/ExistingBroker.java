@@ -36,6 +36,11 @@ record ExistingBroker(int id, String address) implements NodeControl {
     }
 
     @Override
+    public void vanish() {
+        throw notOurs();
+    }
+
+    @Override
     public void shutdown() {
         throw notOurs();
     }

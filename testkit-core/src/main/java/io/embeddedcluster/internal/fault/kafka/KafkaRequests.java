@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
+import io.embeddedcluster.internal.kafka.model.TopicName;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -106,6 +107,10 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
 
     @Override
     public KafkaRequestFaults topic(String topic) {
+        if (!topic.isEmpty() && TopicName.complaint(topic).isPresent()) {
+            throw new IllegalArgumentException(
+                    "topic: " + topic + " (expected: the name of one topic, with letters, digits, '.', '_' and '-')");
+        }
         return about(Subject.TOPIC, topic);
     }
 

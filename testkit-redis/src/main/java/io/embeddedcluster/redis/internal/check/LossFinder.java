@@ -9,8 +9,8 @@ import io.embeddedcluster.redis.internal.history.Branch;
 import io.embeddedcluster.redis.internal.history.Branch.Beginning;
 import io.embeddedcluster.redis.internal.history.Branch.Reason;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
-import io.embeddedcluster.redis.internal.history.WriteLedger.Release;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
+import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 final class LossFinder {
 
     private final WriteLedger ledger;
+    private final KeyFates fates;
     private final List<ServerView> servers;
     private final Set<NodeName> lyingDisks;
 
@@ -38,52 +39,93 @@ final class LossFinder {
      */
     LossFinder(WriteLedger ledger, List<ServerView> servers, Set<NodeName> lyingDisks) {
         this.ledger = ledger;
+        this.fates = new KeyFates(ledger);
         this.servers = servers;
         this.lyingDisks = lyingDisks;
     }
 
     /**
-     * Returns the loss of a write of this node; empty if the write is present.
+     * Returns the loss of a write of this node; empty if the write is present, or if Redis allows its loss and an earlier test has caused it.
      *
      * @throws EngineException if no running master has the slot of the write
      */
     Optional<Loss> find(NodeName node, AcknowledgedWrite write) {
-        List<ServerView> owners = owners(node, write);
-        if (owners.isEmpty()) {
+        return findAny(node, write).filter(loss -> loss.isBrokenPromise() || !ledger.isForgotten(write.position()));
+    }
+
+    /** As {@link #find}, but also for the losses of earlier tests. */
+    Optional<Loss> findAny(NodeName node, AcknowledgedWrite write) {
+        if (!canCheck(node, write)) {
             throw new EngineException("cannot check " + story(node, write)
                     + ": no running master has its data; start a server, or wait for a failover before the check");
         }
-        if (owners.stream().anyMatch(owner -> owner.position().includes(write.position()))) {
+        return checkedKeys(write).stream()
+                .flatMap(key -> find(node, write, key).stream())
+                .findFirst();
+    }
+
+    /** {@return whether running masters have the slots of a write of this node} */
+    boolean canCheck(NodeName node, AcknowledgedWrite write) {
+        return checkedKeys(write).stream().noneMatch(key -> owners(node, key).isEmpty());
+    }
+
+    /** A write that moves an element from key to key is lost with the key that has got the element. */
+    private static List<Bytes> checkedKeys(AcknowledgedWrite write) {
+        List<Bytes> kept = write.keys().kept();
+        return kept.isEmpty() ? List.of(write.keys().first()) : kept;
+    }
+
+    private Optional<Loss> find(NodeName node, AcknowledgedWrite write, Bytes key) {
+        List<ServerView> owners = owners(node, key);
+        if (fates.wasAbandoned(key, write)) {
+            return Optional.of(moved(
+                    node, write, key, " was still there when slot " + HashSlot.of(key) + " moved to another node"));
+        }
+        if (owners.stream().anyMatch(owner -> owner.position().includes(write.position()))
+                || fates.wasHandedOver(key, write)) {
             return Optional.empty();
         }
-        Optional<Release> release = release(write);
-        if (release.isPresent()) {
-            return release.filter(moved -> moved.deletedKeys().contains(write.key()))
-                    .map(moved -> loss(
-                            node,
-                            write,
-                            LossCause.SLOT_MOVED,
-                            "; the key was still there when slot " + moved.slot() + " moved to another node",
-                            false));
+        ServerView owner = owners.get(0);
+        Branch written = write.position().branch();
+        Branch root = owner.position().branch().root();
+        if (root == written.root()) {
+            return owner.position().fork(write.position()).map(fork -> explain(node, write, fork));
         }
-        return owners.get(0).position().fork(write.position()).map(fork -> explain(node, write, fork));
+        if (written.wasHeldBy(root.beginning().node()) && root.beginning().millis() >= write.millis()) {
+            return Optional.of(explain(node, write, root));
+        }
+        if (owner.slots().isEmpty() || key.length() == 0) {
+            return Optional.of(loss(
+                    node,
+                    write,
+                    LossCause.NOT_REPLICATED,
+                    "; the present master " + owner.node() + " has never had this write",
+                    false));
+        }
+        return fates.wasDeleted(key, write)
+                ? Optional.empty()
+                : Optional.of(moved(
+                        node,
+                        write,
+                        key,
+                        " was not migrated to " + owner.node() + ", which has slot " + HashSlot.of(key) + " now"));
     }
 
-    /** {@return whether a running master has the slot of a write of this node} */
-    boolean canCheck(NodeName node, AcknowledgedWrite write) {
-        return !owners(node, write).isEmpty();
+    private static Loss moved(NodeName node, AcknowledgedWrite write, Bytes key, String fate) {
+        String subject = key.equals(write.keys().first()) ? "; the key" : "; its key " + key.text();
+        return loss(node, write, LossCause.SLOT_MOVED, subject + fate, false);
     }
 
-    /** {@return the masters that can have the data of a write; the most probable one is the first} */
-    private List<ServerView> owners(NodeName node, AcknowledgedWrite write) {
+    /** {@return the masters that can have a key; the most probable master is the first} */
+    private List<ServerView> owners(NodeName node, Bytes key) {
         Stream<ServerView> masters = servers.stream()
                 .filter(ServerView::isMaster)
                 .sorted(Comparator.comparing(server -> !server.node().equals(node)));
-        if (write.key().length() == 0
+        if (key.length() == 0
                 || servers.stream().allMatch(server -> server.slots().isEmpty())) {
             return masters.toList();
         }
-        int slot = HashSlot.of(write.key());
+        int slot = HashSlot.of(key);
         List<ServerView> owners = new ArrayList<>(
                 servers.stream()
                         .filter(server -> server.owns(slot))
@@ -94,19 +136,14 @@ final class LossFinder {
         return owners;
     }
 
-    /** {@return the last move of the slot of a write away from a master that had the write} */
-    private Optional<Release> release(AcknowledgedWrite write) {
-        int slot = HashSlot.of(write.key());
-        return ledger.releases().stream()
-                .filter(release -> release.slot() == slot && release.position().includes(write.position()))
-                .reduce((first, second) -> second);
-    }
-
     private Loss explain(NodeName node, AcknowledgedWrite write, Branch fork) {
         Beginning event = fork.beginning();
-        Loss loss = event.reason() == Reason.PROMOTION
-                ? explainPromotion(node, write, event)
-                : explainStart(node, write, event);
+        Loss loss = switch (event.reason()) {
+            case PROMOTION -> explainPromotion(node, write, event);
+            case START, RESTART -> explainStart(node, write, event);
+            case NEW_ID ->
+                loss(node, write, LossCause.NOT_REPLICATED, "; " + event.node() + " went on without this write", false);
+        };
         return new Loss(loss.write(), loss.isBrokenPromise(), Math.max(loss.millis(), event.millis()));
     }
 
@@ -147,7 +184,7 @@ final class LossFinder {
                 new LostWrite(
                         node.value(),
                         write.command().toUpperCase(Locale.ROOT),
-                        write.key().text(),
+                        write.keys().first().text(),
                         write.offset(),
                         cause,
                         story(node, write) + reason),
@@ -157,7 +194,9 @@ final class LossFinder {
 
     private static String story(NodeName node, AcknowledgedWrite write) {
         return node + " acknowledged " + write.command().toUpperCase(Locale.ROOT)
-                + (write.key().length() == 0 ? "" : " " + write.key().text())
+                + (write.keys().first().length() == 0
+                        ? ""
+                        : " " + write.keys().first().text())
                 + (write.database() == 0 ? "" : " in database " + write.database())
                 + (write.offset() == 0 ? "" : " at offset " + write.offset());
     }

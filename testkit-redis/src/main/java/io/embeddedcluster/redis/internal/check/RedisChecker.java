@@ -12,6 +12,7 @@ import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.history.WriteLedger.Election;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +54,18 @@ public final class RedisChecker {
      */
     public List<LostWrite> lostWrites() {
         return losses(remembered(), servers.views()).stream().map(Loss::write).toList();
+    }
+
+    /** Leaves the writes that are lost by now out of later results, unless Redis had promised to keep them. */
+    public void forgetLosses() {
+        Map<NodeName, List<AcknowledgedWrite>> writes = remembered();
+        LossFinder finder = new LossFinder(ledger, servers.views(), servers.lyingDisks());
+        Set<Position> lost = new HashSet<>();
+        writes.forEach((node, ofNode) -> ofNode.stream()
+                .filter(write -> finder.canCheck(node, write)
+                        && finder.findAny(node, write).isPresent())
+                .forEach(write -> lost.add(write.position())));
+        ledger.forget(lost);
     }
 
     /** Reads the promises before the state of the servers. Otherwise a later write would look lost. */

@@ -97,7 +97,7 @@ public final class RedisFindings {
                 "lost-write",
                 loss.isBrokenPromise() ? Finding.Status.BROKEN : Finding.Status.ALLOWED,
                 loss.write().story(),
-                Excerpt.of(write.key().toBuffer()),
+                Excerpt.of(write.keys().first().toBuffer()),
                 "",
                 microsOf(write.millis()),
                 endMicros,

@@ -46,9 +46,12 @@ public final class BitCommands {
             throw new CommandException("ERR bit is not an integer or out of range");
         }
         StringValue value = changeable(call);
+        int length = value.length();
         long old = value.bits(offset, 1);
         value.putBits(offset, 1, bit);
-        call.keys().changed(call.argument(1));
+        if (old != bit || value.length() > length) {
+            call.keys().changed(call.argument(1));
+        }
         return Reply.of(old);
     }
 

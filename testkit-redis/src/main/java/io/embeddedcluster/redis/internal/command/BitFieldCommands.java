@@ -28,6 +28,7 @@ public final class BitFieldCommands {
             throw new CommandException("ERR BITFIELD_RO only supports the GET subcommand");
         }
         StringValue value = changes ? BitCommands.changeable(call) : BitCommands.string(call);
+        int length = value.length();
         if (changes) {
             long end = steps.stream()
                     .filter(step -> step.kind != Kind.GET)
@@ -36,9 +37,14 @@ public final class BitFieldCommands {
                     .orElse(0);
             value.putBits(end - 1, 1, value.bits(end - 1, 1));
         }
+        boolean hasChanged = value.length() > length;
         List<Reply> replies = new ArrayList<>();
-        steps.forEach(step -> replies.add(step.run(value)));
-        if (changes) {
+        for (Step step : steps) {
+            long old = step.number.read(value, step.offset);
+            replies.add(step.run(value));
+            hasChanged |= step.number.read(value, step.offset) != old;
+        }
+        if (hasChanged) {
             call.keys().changed(call.argument(1));
         }
         return Reply.of(replies);

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.data.Keyspace;
+import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -99,11 +100,11 @@ public final class Call {
     }
 
     /**
-     * Returns an argument that says how many random elements the client wants. If it is negative, elements can repeat.
+     * Returns a count whose sign has a meaning of its own, such as the direction of a search.
      *
      * @throws CommandException if it is not an integer, or the smallest one
      */
-    public long randomCount(int index) {
+    public long signedCount(int index) {
         long count = whole(index);
         if (count == Long.MIN_VALUE) {
             throw new CommandException(
@@ -144,12 +145,8 @@ public final class Call {
         double millis = Numbers.real(argument(index))
                         .orElseThrow(() -> new CommandException("ERR timeout is not a float or out of range"))
                 * 1000;
-        // observed: 7.0.15 rounds up, so -0.0001 is zero. It calls a time that does not fit into 64 bits negative.
-        if (millis <= -1 || millis >= Long.MAX_VALUE) {
-            throw new CommandException("ERR timeout is negative");
-        }
-        Duration time = Duration.ofMillis((long) Math.ceil(millis));
-        return time.compareTo(LONGEST_WAIT) > 0 ? Duration.ZERO : time;
+        // observed: 7.2 rounds up, so -0.0001 is zero.
+        return timeoutOf((long) Math.ceil(millis));
     }
 
     /**
@@ -160,10 +157,18 @@ public final class Call {
     public Duration timeoutMillis(int index) {
         long millis = Numbers.whole(argument(index))
                 .orElseThrow(() -> new CommandException("ERR timeout is not an integer or out of range"));
+        return timeoutOf(millis);
+    }
+
+    private Duration timeoutOf(long millis) {
         if (millis < 0) {
             throw new CommandException("ERR timeout is negative");
         }
-        return Duration.ofMillis(millis);
+        if (millis > Long.MAX_VALUE - nowMillis()) {
+            throw new CommandException("ERR timeout is out of range");
+        }
+        Duration time = Duration.ofMillis(millis);
+        return time.compareTo(LONGEST_WAIT) > 0 ? Duration.ZERO : time;
     }
 
     /**
@@ -196,27 +201,42 @@ public final class Call {
     }
 
     /**
-     * Lets the client wait until a key has a value for it. Does not wait in a transaction or a script.
-     *
-     * @param on the keys. The first key with a value counts now. Later, it is the key that gets its value first
-     * @param time zero means forever
-     * @param atTimeout the reply if the time is over
-     * @param attempt returns the reply if this key has a value now; empty to wait on. If it throws an exception, the client gets an error.
-     *     But if a key gets a value of the wrong type while the client waits, the client waits on
-     * @return the reply of the command
+     * Lets the client take an element from the first key that has one, or wait for an element. When a key gets a value of the right type, the
+     * client tries all keys again in their order, as in Redis 7.2. The other parameters are those of {@link #waitFor}.
      */
-    public Reply waitFor(List<Bytes> on, Duration time, Reply atTimeout, Function<Bytes, Optional<Reply>> attempt) {
+    public Reply waitForElement(
+            Class<? extends Value> type, List<Bytes> on, Duration time, Function<Bytes, Optional<Reply>> attempt) {
+        return first(on, attempt)
+                .orElseGet(() -> waitFor(
+                        on,
+                        time,
+                        changed -> keys.find(changed).filter(type::isInstance).flatMap(value -> first(on, attempt))));
+    }
+
+    private static Optional<Reply> first(List<Bytes> on, Function<Bytes, Optional<Reply>> attempt) {
         for (Bytes key : on) {
             Optional<Reply> present = attempt.apply(key);
             if (present.isPresent()) {
-                return present.get();
+                return present;
             }
         }
+        return Optional.empty();
+    }
+
+    /**
+     * Lets the client wait until a key has a value for it. Does not wait in a transaction or a script.
+     *
+     * @param on the keys; a change of each key leads to another attempt
+     * @param time zero means forever
+     * @param attempt returns the reply if this key has a value now; empty to wait on. If it throws an exception, the client gets an error
+     * @return the reply of the command
+     */
+    public Reply waitFor(List<Bytes> on, Duration time, Function<Bytes, Optional<Reply>> attempt) {
         if (effects == null) {
             replaceEffects(List.of());
         }
-        wait = new Wait(List.copyOf(on), time, atTimeout, attempt);
-        return atTimeout;
+        wait = new Wait(List.copyOf(on), time, Reply.NULL_ARRAY, attempt);
+        return Reply.NULL_ARRAY;
     }
 
     /**
@@ -263,9 +283,7 @@ public final class Call {
             try {
                 return attempt.apply(key);
             } catch (CommandException refusal) {
-                return refusal.isWrongType()
-                        ? Optional.empty()
-                        : Optional.of(Reply.error(String.valueOf(refusal.getMessage())));
+                return Optional.of(refusal.reply());
             }
         }
     }

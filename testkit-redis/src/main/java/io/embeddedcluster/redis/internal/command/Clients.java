@@ -22,7 +22,8 @@ public final class Clients {
     }
 
     /** {@return all clients, the oldest connection first} */
-    Collection<ClientState> all() {
+    /** {@return all clients} */
+    public Collection<ClientState> all() {
         return Collections.unmodifiableCollection(byId.values());
     }
 

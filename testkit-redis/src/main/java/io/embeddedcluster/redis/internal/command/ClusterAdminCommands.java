@@ -167,7 +167,7 @@ public final class ClusterAdminCommands {
 
     private static long port(Call call, int index, String kind) {
         return Numbers.whole(call.argument(index))
-                .orElseThrow(() -> new CommandException("ERR Invalid TCP " + kind + " port specified: "
+                .orElseThrow(() -> new CommandException("ERR Invalid " + kind + " port specified: "
                         + call.argument(index).text()));
     }
 

@@ -43,9 +43,9 @@ public final class ClusterCommands {
                 view("cluster|nodes", 2),
                 call -> new Reply.Verbatim(cluster.get().lines().all()));
         add(table, CommandSpec.keyless("cluster|replicas", 3, "admin", "stale"), this::replicas);
-        add(table, view("cluster|shards", 2), call -> shards());
+        add(table, CommandSpec.keyless("cluster|shards", 2, "loading", "stale"), call -> shards());
         add(table, CommandSpec.keyless("cluster|slaves", 3, "admin", "stale"), this::replicas);
-        add(table, view("cluster|slots", 2), call -> slots());
+        add(table, CommandSpec.keyless("cluster|slots", 2, "loading", "stale"), call -> slots());
         add(table, CommandSpec.keyless("asking", 1, "fast"), call -> {
             call.client().setAsking(true);
             return Reply.OK;

@@ -53,7 +53,7 @@ public final class CommandCommands {
     public void addTo(CommandTable others) {
         others.add(CommandSpec.keyless("command", -1, READER), call -> describeAll());
         others.add(CommandSpec.keyless("command|count", 2, READER), call -> Reply.of(names().size()));
-        others.add(CommandSpec.keyless("command|getkeys", -4, READER), this::findKeys);
+        others.add(CommandSpec.keyless("command|getkeys", -3, READER), this::findKeys);
         others.add(
                 CommandSpec.keyless("command|info", -2, READER),
                 call -> call.count() == 2
@@ -105,11 +105,12 @@ public final class CommandCommands {
         CommandTable.Entry entry =
                 table.search(request).orElseThrow(() -> new CommandException("ERR Invalid command specified"));
         List<Bytes> keys = entry.keys().apply(request);
+        boolean takesKeys = entry.spec().firstKey() > 0 || entry.spec().flags().contains("movablekeys");
+        if (takesKeys && !entry.spec().accepts(request.size())) {
+            throw new CommandException("ERR Invalid number of arguments specified for command");
+        }
         if (keys.isEmpty()) {
             throw new CommandException("ERR The command has no key arguments");
-        }
-        if (!entry.spec().accepts(request.size())) {
-            throw new CommandException("ERR Invalid number of arguments specified for command");
         }
         return Reply.of(keys.stream().map(Reply::of).toList());
     }

@@ -7,7 +7,6 @@ import java.util.Locale;
 public final class CommandException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
-    private static final String WRONG_TYPE = "WRONGTYPE Operation against a key holding the wrong kind of value";
 
     /** @param error with its code as the first word, as in {@code ERR syntax error} */
     public CommandException(String error) {
@@ -21,12 +20,7 @@ public final class CommandException extends RuntimeException {
 
     /** {@return the error for a value of another type than the command needs} */
     public static CommandException wrongType() {
-        return new CommandException(WRONG_TYPE);
-    }
-
-    /** {@return whether the error is {@link #wrongType}} */
-    boolean isWrongType() {
-        return WRONG_TYPE.equals(getMessage());
+        return new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
     }
 
     /** {@return the error for arguments in an order or combination that the command does not know} */

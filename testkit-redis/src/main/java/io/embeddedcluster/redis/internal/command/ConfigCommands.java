@@ -64,8 +64,8 @@ public final class ConfigCommands {
             Parameter parameter = settings.find(name)
                     .orElseThrow(() -> new CommandException(
                             "ERR Unknown option or number of arguments for CONFIG SET - '" + name + "'"));
-            if (parameter.kind().equals(Parameter.Kind.IMMUTABLE)) {
-                throw failure(name, parameter.problemOf(""));
+            if (parameter.isImmutable()) {
+                throw failure(name, "can't set immutable config");
             }
             if (wanted.put(parameter, call.argument(i + 1).text()) != null) {
                 throw failure(name, "duplicate parameter");

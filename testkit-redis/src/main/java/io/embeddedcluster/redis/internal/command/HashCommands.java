@@ -188,7 +188,7 @@ public final class HashCommands {
         if (call.count() == 2) {
             return hash(call).map(hash -> Reply.of(hash.randomField(random))).orElse(Reply.NULL);
         }
-        long count = call.randomCount(2);
+        long count = call.signedCount(2);
         if (call.count() > 4 || (call.count() == 4 && !call.isWord(3, "withvalues"))) {
             throw CommandException.syntax();
         }

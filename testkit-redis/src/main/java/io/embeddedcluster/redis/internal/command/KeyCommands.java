@@ -18,7 +18,6 @@ public final class KeyCommands {
     private final List<Keyspace> databases;
     private final RandomGenerator random;
     private final HashOrder order;
-    private final boolean isCluster;
 
     /**
      * Makes the commands.
@@ -26,13 +25,11 @@ public final class KeyCommands {
      * @param databases of the server
      * @param random selects the keys of {@code RANDOMKEY}
      * @param order of the keys in replies
-     * @param isCluster whether the server is a node of a cluster, which uses only database 0
      */
-    public KeyCommands(List<Keyspace> databases, RandomGenerator random, HashOrder order, boolean isCluster) {
+    public KeyCommands(List<Keyspace> databases, RandomGenerator random, HashOrder order) {
         this.databases = databases;
         this.random = random;
         this.order = order;
-        this.isCluster = isCluster;
     }
 
     /** Adds the commands. */
@@ -119,9 +116,7 @@ public final class KeyCommands {
                 throw CommandException.syntax();
             }
         }
-        if (isCluster && target != call.keys()) {
-            throw new CommandException("ERR Copying to another database is not allowed in cluster mode");
-        }
+
         requireOther(target == call.keys() && targetKey.equals(key));
         boolean copies = call.keys().find(key).isPresent()
                 && (replaces || target.find(targetKey).isEmpty());
@@ -181,9 +176,7 @@ public final class KeyCommands {
     private Reply scan(Call call) {
         long cursor = ScanOptions.cursor(call.argument(1));
         ScanOptions options = ScanOptions.of(call, 2);
-        // A page of a real server has whole places of a hash table. So it can have more keys than the client wants.
-        Page page =
-                call.keys().scan(cursor, options.count() + random.nextInt(2)).sorted(order);
+        Page page = call.keys().scan(cursor, options.count(), order);
         return ScanOptions.page(
                 page.cursor(),
                 page.keys().stream()

@@ -103,7 +103,7 @@ public final class ListCommands {
     }
 
     private static long rank(Call call, int index) {
-        long rank = call.whole(index);
+        long rank = call.signedCount(index);
         if (rank == 0) {
             throw new CommandException(
                     "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ..."

@@ -28,8 +28,8 @@ public final class ListPopCommands {
     }
 
     private static void addWaitingTo(CommandTable table) {
-        String[] pop = {"write", "noscript", "blocking"};
-        String[] move = {"write", "denyoom", "noscript", "blocking"};
+        String[] pop = {"write", "blocking"};
+        String[] move = {"write", "denyoom", "blocking"};
         table.add(
                 CommandSpec.write("blpop", -3).withKeys(1, -2, 1).withFlags(pop),
                 call -> waitForElement(call, End.LEFT));
@@ -85,12 +85,13 @@ public final class ListPopCommands {
 
     private static Reply waitForElement(Call call, End end) {
         int last = call.count() - 1;
-        return call.waitFor(call.argumentsFrom(1).subList(0, last - 1), call.timeout(last), Reply.NULL_ARRAY, key -> {
-            return pop(call, key, end, 1).map(elements -> {
-                call.replaceEffects(List.of(popped(key, end, 1)));
-                return Reply.array(Reply.of(key), elements.get(0));
-            });
-        });
+        return call.waitForElement(
+                ListValue.class, call.argumentsFrom(1).subList(0, last - 1), call.timeout(last), key -> {
+                    return pop(call, key, end, 1).map(elements -> {
+                        call.replaceEffects(List.of(popped(key, end, 1)));
+                        return Reply.array(Reply.of(key), elements.get(0));
+                    });
+                });
     }
 
     private static List<Bytes> popped(Bytes key, End end, int count) {
@@ -118,7 +119,7 @@ public final class ListPopCommands {
     private static Reply waitToMove(Call call, End from, End to) {
         Bytes source = call.argument(1);
         Duration time = call.timeout(call.count() - 1);
-        Reply reply = call.waitFor(List.of(source), time, Reply.NULL_ARRAY, key -> {
+        Reply reply = call.waitForElement(ListValue.class, List.of(source), time, key -> {
             if (call.keys().find(source, ListValue.class).isEmpty()) {
                 return Optional.empty();
             }
@@ -145,7 +146,7 @@ public final class ListPopCommands {
 
     private static Reply waitForSeveral(Call call) {
         SeveralLists lists = SeveralLists.read(call, 2);
-        return call.waitFor(lists.keys, call.timeout(1), Reply.NULL_ARRAY, key -> lists.pop(call, key));
+        return call.waitForElement(ListValue.class, lists.keys, call.timeout(1), key -> lists.pop(call, key));
     }
 
     /** The arguments of {@code LMPOP}: the first of these lists that exists loses elements at one end. */

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** A parameter of a server's configuration. */
 record Parameter(String name, Kind kind) {
+
+    private static final Set<String> IMMUTABLE = Set.of("cluster-enabled", "databases", "replicaof");
 
     private static final Map<String, Long> UNITS = Map.of(
             "",
@@ -27,6 +30,11 @@ record Parameter(String name, Kind kind) {
             1_000_000_000L,
             "gb",
             1L << 30);
+
+    /** {@return whether only the start of a server can set the parameter} */
+    boolean isImmutable() {
+        return IMMUTABLE.contains(name);
+    }
 
     /** {@return why the parameter does not take this value; empty if it does} */
     String problemOf(String value) {
@@ -62,7 +70,6 @@ record Parameter(String name, Kind kind) {
      */
     record Kind(String name, List<String> words, long least) {
 
-        static final Kind IMMUTABLE = new Kind("immutable", List.of(), 0);
         static final Kind YES_NO = new Kind("boolean", List.of("yes", "no"), 0);
         static final Kind MEMORY = new Kind("memory", List.of(), 0);
 
@@ -84,7 +91,6 @@ record Parameter(String name, Kind kind) {
 
         private String problemOf(String value) {
             return switch (name) {
-                case "immutable" -> "can't set immutable config";
                 case "boolean" -> isWord(value) ? "" : "argument must be 'yes' or 'no'";
                 case "memory" -> bytes(value).isPresent() ? "" : "argument must be a memory value";
                 case "enumeration" ->

@@ -78,8 +78,9 @@ public final class SetCommands {
         }
         source.get().remove(member);
         call.keys().changed(call.argument(1));
-        setForChange(call, destination).add(member);
-        call.keys().changed(destination);
+        if (setForChange(call, destination).add(member)) {
+            call.keys().changed(destination);
+        }
         return Reply.of(1);
     }
 
@@ -140,7 +141,7 @@ public final class SetCommands {
         if (call.count() == 2) {
             return set(call).map(set -> Reply.of(set.randomMember(random))).orElse(Reply.NULL);
         }
-        long count = call.randomCount(2);
+        long count = call.signedCount(2);
         return Reply.of(replies(set(call)
                 .map(set -> count < 0 ? repeating(set, -count) : set.randomMembers(random, count))
                 .orElse(List.of())));

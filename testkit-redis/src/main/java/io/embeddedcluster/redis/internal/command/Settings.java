@@ -14,6 +14,8 @@ import java.util.TreeMap;
 /** The configuration of one server. A server knows only parameters that have an effect. */
 public final class Settings {
 
+    private static final int MOST_DATABASES = 1_024;
+
     private final Map<String, Parameter> parameters = new TreeMap<>();
     private final Map<String, String> values = new LinkedHashMap<>();
     private final List<Runnable> listeners = new ArrayList<>();
@@ -26,17 +28,19 @@ public final class Settings {
      */
     public Settings(Map<String, String> given) {
         add("aof-load-truncated", "yes", Kind.YES_NO);
+        add("aof-sync-on-wait", "no", Kind.YES_NO);
         add("appendfsync", "everysec", Kind.oneOf("everysec", "always", "no"));
         add("appendonly", "no", Kind.YES_NO);
         add("auto-aof-rewrite-min-size", "67108864", Kind.MEMORY);
         add("auto-aof-rewrite-percentage", "100", Kind.from(0));
         add("busy-reply-threshold", "5000", Kind.from(0));
         add("cluster-allow-reads-when-down", "no", Kind.YES_NO);
-        add("cluster-enabled", "no", Kind.IMMUTABLE);
+        add("cluster-enabled", "no", Kind.YES_NO);
         add("cluster-node-timeout", "15000", Kind.from(0));
         add("cluster-replica-validity-factor", "10", Kind.from(0));
         add("cluster-require-full-coverage", "yes", Kind.YES_NO);
-        add("databases", "16", Kind.IMMUTABLE);
+        add("databases", "16", Kind.from(1));
+        add("key-load-delay", "0", Kind.from(0));
         add("maxclients", "10000", Kind.only("10000"));
         add("maxmemory", "0", Kind.only("0"));
         add("maxmemory-policy", "noeviction", Kind.only("noeviction"));
@@ -49,18 +53,22 @@ public final class Settings {
         add("replica-priority", "100", Kind.from(0));
         add("replica-read-only", "yes", Kind.YES_NO);
         add("replica-serve-stale-data", "yes", Kind.YES_NO);
-        add("replicaof", "", Kind.IMMUTABLE);
+        add("replicaof", "", Kind.TEXT);
         add("requirepass", "", Kind.TEXT);
-        add("save", "", Kind.IMMUTABLE);
+        add("save", "", Kind.only(""));
         add("timeout", "0", Kind.only("0"));
         given.forEach((name, value) -> {
             Parameter parameter = find(name).orElseThrow(() -> new IllegalArgumentException("no parameter " + name));
-            String problem = parameter.kind().equals(Kind.IMMUTABLE) ? "" : parameter.problemOf(value);
+            String problem = parameter.problemOf(value);
             if (!problem.isEmpty()) {
                 throw new IllegalArgumentException(name + " " + value + ": " + problem);
             }
             values.put(parameter.name(), parameter.normal(value));
         });
+        if (number("databases") > MOST_DATABASES) {
+            throw new IllegalArgumentException(
+                    "databases: " + text("databases") + " (expected: at most " + MOST_DATABASES + ")");
+        }
     }
 
     /** {@return the names of all parameters} */

@@ -39,9 +39,10 @@ public final class SortCommands {
 
     private static List<Bytes> keys(List<Bytes> request) {
         List<Bytes> keys = new ArrayList<>(request.subList(1, Math.min(2, request.size())));
-        for (int i = 2; i + 1 < request.size(); i++) {
+        for (int i = request.size() - 2; i >= 2; i--) {
             if (request.get(i).isWord("store")) {
                 keys.add(request.get(i + 1));
+                break; // only the last STORE counts
             }
         }
         return keys;

@@ -226,7 +226,7 @@ public final class SortedSetCommands {
                     .toList();
         }
         if (count >= set.size()) {
-            // observed: 7.0.15 begins at the highest score.
+            // observed: 7.2 begins at the highest score.
             return set.members(new Ranks(0, set.size()), true);
         }
         // Robert Floyd's method: each selection of ranks has the same chance, and each step adds one.

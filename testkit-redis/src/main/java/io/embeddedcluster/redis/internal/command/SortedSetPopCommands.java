@@ -29,7 +29,7 @@ public final class SortedSetPopCommands {
         table.add(CommandSpec.write("zpop" + end, -2).withFlags("write", "fast"), call -> pop(call, isHighest));
         table.add(
                 CommandSpec.write("bzpop" + end, -3)
-                        .withFlags("write", "noscript", "blocking", "fast")
+                        .withFlags("write", "blocking", "fast")
                         .withKeys(1, -2, 1),
                 call -> waitForMember(call, isHighest));
     }
@@ -59,7 +59,7 @@ public final class SortedSetPopCommands {
     private static Reply waitForMember(Call call, boolean isHighest) {
         int last = call.count() - 1;
         List<Bytes> keys = call.argumentsFrom(1).subList(0, last - 1);
-        return call.waitFor(keys, call.timeout(last), Reply.NULL_ARRAY, key -> {
+        return call.waitForElement(SortedSetValue.class, keys, call.timeout(last), key -> {
             List<ScoredMember> members = take(call, key, isHighest, 1);
             if (members.isEmpty()) {
                 return Optional.empty();
@@ -85,7 +85,7 @@ public final class SortedSetPopCommands {
 
     private static Reply waitForSeveral(Call call) {
         SeveralSets sets = SeveralSets.read(call, 2);
-        return call.waitFor(sets.keys, call.timeout(1), Reply.NULL_ARRAY, key -> sets.pop(call, key));
+        return call.waitForElement(SortedSetValue.class, sets.keys, call.timeout(1), key -> sets.pop(call, key));
     }
 
     /** The arguments of {@code ZMPOP}: the first of these sorted sets that exists loses members. */

@@ -112,11 +112,14 @@ public final class Tracking {
                 modes.forEach((client, mode) -> send(client, mode, Reply.NULL));
             }
             case "swapdb" -> {
-                // observed: 7.0.15 sends no message.
+                // observed: 7.2 sends no message.
             }
             default -> keys.forEach(key -> tell(key, source));
         }
-        if (command.spec().flags().contains("readonly") && isCaching(source)) {
+        // A script that only reads counts with the keys of its own commands.
+        if (command.spec().flags().contains("readonly")
+                && !command.spec().name().startsWith("eval")
+                && isCaching(source)) {
             command.keys()
                     .apply(call.argumentsFrom(0))
                     .forEach(key -> readers.computeIfAbsent(key, added -> new LinkedHashSet<>())

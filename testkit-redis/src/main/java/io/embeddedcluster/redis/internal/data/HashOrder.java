@@ -19,8 +19,12 @@ public final class HashOrder {
 
     /** {@return the elements in this order} */
     public List<Bytes> of(List<Bytes> elements) {
-        return elements.stream()
-                .sorted(Comparator.comparingLong(element -> (element.hashCode() + 1L) * multiplier))
-                .toList();
+        return elements.stream().sorted(Comparator.comparingLong(this::rank)).toList();
+    }
+
+    /** {@return the place of an element in this order, an unsigned number of 32 bits} */
+    long rank(Bytes element) {
+        long spread = (element.hashCode() + 1L) * multiplier;
+        return ((spread ^ spread >>> Integer.SIZE) * multiplier) >>> Integer.SIZE;
     }
 }

@@ -116,9 +116,7 @@ public final class HashValue implements Value {
 
     /** {@return the next fields of a scan, as in {@link ScannableMap#scan}. A small hash has a single page} */
     public ScannableMap.Page scan(long cursor, long count) {
-        return isSmall
-                ? new ScannableMap.Page(0, fields())
-                : fields.scan(cursor, count).sorted(order);
+        return isSmall ? new ScannableMap.Page(0, fields()) : fields.scan(cursor, count, order);
     }
 
     /** @param number rises with each field that is added */

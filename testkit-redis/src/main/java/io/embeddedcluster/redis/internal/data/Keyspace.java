@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.data;
 
 import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,9 +23,16 @@ public final class Keyspace {
     /** After so many random keys whose time was over, a replica answers such a key. */
     private static final int MOST_RANDOM_KEYS = 100;
 
-    private static final int KEYS_PER_EXPIRY = 10_000;
+    /** As in Redis: the size of a sample of keys with an expiry, and the share of expired keys above which another sample follows. */
+    private static final int SAMPLE_KEYS = 20;
+
+    private static final int TOLERATED_PERCENT = 10;
+
+    /** Redis limits the time for the samples of one call instead. */
+    private static final int MOST_SAMPLES = 500;
 
     private ScannableMap<Entry> entries = new ScannableMap<>();
+    private ScannableMap<Entry> expiring = new ScannableMap<>();
     private final KeyspaceListener listener;
     private long expiryCursor;
     private long nowMillis;
@@ -97,14 +105,14 @@ public final class Keyspace {
     public <T extends Value> T findOrAdd(Bytes key, Class<T> type, Supplier<T> added) {
         return find(key, type).orElseGet(() -> {
             T value = added.get();
-            entries.put(key, new Entry(value, nowMillis));
+            store(key, new Entry(value, nowMillis));
             return value;
         });
     }
 
     /** Gives a key this value. The key then never expires. */
     public void put(Bytes key, Value value) {
-        entries.put(key, new Entry(value, nowMillis));
+        store(key, new Entry(value, nowMillis));
         changed(key);
     }
 
@@ -123,7 +131,7 @@ public final class Keyspace {
     public void changed(Bytes key) {
         Entry entry = entries.get(key);
         if (entry != null && entry.value.isEmpty()) {
-            entries.remove(key);
+            drop(key);
         }
         listener.changed(key);
     }
@@ -148,7 +156,7 @@ public final class Keyspace {
     private void add(Bytes key, Value value, long expiryMillis) {
         Entry added = new Entry(value, nowMillis);
         added.expiryMillis = expiryMillis;
-        entries.put(key, added);
+        store(key, added);
         listener.changed(key);
     }
 
@@ -157,6 +165,9 @@ public final class Keyspace {
         ScannableMap<Entry> own = entries;
         entries = other.entries;
         other.entries = own;
+        ScannableMap<Entry> ownExpiring = expiring;
+        expiring = other.expiring;
+        other.expiring = ownExpiring;
         for (Bytes key : own.keys()) {
             listener.changed(key);
             other.listener.changed(key);
@@ -177,7 +188,7 @@ public final class Keyspace {
         if (live(key) == null) {
             return false;
         }
-        entries.remove(key);
+        drop(key);
         listener.changed(key);
         return true;
     }
@@ -186,6 +197,7 @@ public final class Keyspace {
     public void clear() {
         List<Bytes> keys = entries.keys();
         entries.clear();
+        expiring.clear();
         keys.forEach(listener::changed);
     }
 
@@ -216,6 +228,7 @@ public final class Keyspace {
         Entry entry = live(key);
         if (entry != null) {
             entry.expiryMillis = millis;
+            store(key, entry);
             listener.changed(key);
         }
     }
@@ -249,8 +262,8 @@ public final class Keyspace {
     }
 
     /** {@return the next keys of a scan, as in {@link ScannableMap#scan}. The time of some of them can be over} */
-    public ScannableMap.Page scan(long cursor, long count) {
-        return entries.scan(cursor, count);
+    public ScannableMap.Page scan(long cursor, long count, HashOrder order) {
+        return entries.scan(cursor, count, order);
     }
 
     /** {@return one of the keys; empty if there is none} */
@@ -262,18 +275,49 @@ public final class Keyspace {
         return key;
     }
 
+    /** {@return the keys that the database does not have; deletes no key whose time is over} */
+    public List<Bytes> missing(List<Bytes> keys) {
+        List<Bytes> missing = new ArrayList<>(0);
+        for (Bytes key : keys) {
+            if (entries.get(key) == null) {
+                missing.add(key);
+            }
+        }
+        return List.copyOf(missing);
+    }
+
     /** {@return the number of keys, with those that have expired and are not deleted yet} */
     public int size() {
         return entries.size();
     }
 
-    /** Deletes keys whose time is over. If there are many keys, several calls are needed to look at all of them. */
-    public void deleteExpired() {
-        if (!isReplica) {
-            ScannableMap.Page page = entries.scan(expiryCursor, KEYS_PER_EXPIRY);
+    /** Deletes the expired keys of a few samples. So among many keys that live long, an expired key can stay for minutes, as in Redis. */
+    public void deleteExpired(HashOrder order) {
+        for (int sample = 0; sample < MOST_SAMPLES && !isReplica && expiring.size() > 0; sample++) {
+            ScannableMap.Page page = expiring.scan(expiryCursor, SAMPLE_KEYS, order);
             expiryCursor = page.cursor();
-            page.keys().forEach(this::live);
+            long expiredCount =
+                    page.keys().stream().filter(key -> live(key) == null).count();
+            if (!page.keys().isEmpty()
+                    && expiredCount * 100
+                            <= (long) TOLERATED_PERCENT * page.keys().size()) {
+                return;
+            }
         }
+    }
+
+    private void store(Bytes key, Entry entry) {
+        entries.put(key, entry);
+        if (entry.expiryMillis == NEVER) {
+            expiring.remove(key);
+        } else {
+            expiring.put(key, entry);
+        }
+    }
+
+    private void drop(Bytes key) {
+        entries.remove(key);
+        expiring.remove(key);
     }
 
     /** {@return the entry of a key whose time is not over} */
@@ -283,7 +327,7 @@ public final class Keyspace {
             return entry;
         }
         if (!isReplica) {
-            entries.remove(key);
+            drop(key);
             listener.expired(key);
         }
         return null;

@@ -12,6 +12,9 @@ import java.util.List;
  */
 public final class ListValue extends AbstractList<Bytes> implements Value {
 
+    private static final int MOST_PACKED_BYTES = 8 << 10;
+    private static final int ELEMENT_OVERHEAD_BYTES = 2;
+
     /** The first elements, in reverse order. */
     private List<Bytes> front = new ArrayList<>();
     /** The other elements. */
@@ -24,7 +27,12 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public String encoding() {
-        return "quicklist";
+        return stream()
+                                .mapToLong(element -> element.length() + ELEMENT_OVERHEAD_BYTES)
+                                .sum()
+                        <= MOST_PACKED_BYTES
+                ? "listpack"
+                : "quicklist";
     }
 
     @Override

@@ -10,17 +10,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A hash map that can also choose a random key, and show its keys page by page while they change.
- *
- * <p>Each key has a place in a list, and a new key gets the last one. A scan begins at the end of the list, and its cursor is the number of
- * places that it has not seen. If a key is removed, the last key takes its place. So a key that the scan has not seen never moves to a place
- * that the scan has passed.
- */
+/** A hash map that can also choose a random key, and show its keys page by page while they change. */
 public final class ScannableMap<V> {
 
     private final Map<Bytes, Place<V>> places = new HashMap<>();
     private final List<Place<V>> list = new ArrayList<>();
+
+    /** Exists from the first scan on, because most maps are never scanned. */
+    private @Nullable ScanTable table;
 
     public @Nullable V get(Bytes key) {
         Place<V> place = places.get(key);
@@ -37,6 +34,9 @@ public final class ScannableMap<V> {
         Place<V> added = new Place<>(key, value, list.size());
         places.put(key, added);
         list.add(added);
+        if (table != null) {
+            table.add(key);
+        }
     }
 
     /** Removes a key, and returns whether it was there. */
@@ -44,6 +44,9 @@ public final class ScannableMap<V> {
         Place<V> removed = places.remove(key);
         if (removed == null) {
             return false;
+        }
+        if (table != null) {
+            table.remove(key);
         }
         Place<V> last = list.remove(list.size() - 1);
         if (last != removed) {
@@ -61,6 +64,7 @@ public final class ScannableMap<V> {
     public void clear() {
         places.clear();
         list.clear();
+        table = null;
     }
 
     /** {@return all keys} */
@@ -83,19 +87,20 @@ public final class ScannableMap<V> {
     }
 
     /**
-     * Returns the next keys of a scan. A scan shows each key that is there from its beginning to its end.
+     * Returns the next keys of a scan, by the rules of {@link ScanTable}.
      *
      * @param cursor 0 for a new scan, or the cursor of the last page
-     * @param count how many keys the page has, if so many are left
+     * @param count about how many keys the page has
+     * @param order the same for all scans of this map
      */
-    public Page scan(long cursor, long count) {
-        // A cursor is an unsigned number. The map can also be smaller than it was at the last page.
-        int end = cursor <= 0 || cursor > list.size() ? list.size() : (int) cursor;
-        int start = (int) Math.max(0, end - count);
-        List<Bytes> keys = new ArrayList<>(
-                list.subList(start, end).stream().map(place -> place.key).toList());
-        Collections.reverse(keys);
-        return new Page(start, keys);
+    public Page scan(long cursor, long count, HashOrder order) {
+        ScanTable present = table;
+        if (present == null) {
+            present = new ScanTable(order);
+            keys().forEach(present::add);
+            table = present;
+        }
+        return present.scan(cursor, count);
     }
 
     /**
@@ -103,13 +108,7 @@ public final class ScannableMap<V> {
      *
      * @param cursor for the next page; 0 if this is the last page
      */
-    public record Page(long cursor, List<Bytes> keys) {
-
-        /** {@return the same page with its keys in another order} */
-        public Page sorted(HashOrder order) {
-            return new Page(cursor, order.of(keys));
-        }
-    }
+    public record Page(long cursor, List<Bytes> keys) {}
 
     private static final class Place<V> {
 

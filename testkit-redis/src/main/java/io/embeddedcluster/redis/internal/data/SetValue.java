@@ -11,6 +11,8 @@ import java.util.random.RandomGenerator;
 public final class SetValue implements Value {
 
     private static final int MOST_SORTED_MEMBERS = 512;
+    private static final int MOST_PACKED_MEMBERS = 128;
+    private static final int LONGEST_PACKED_BYTES = 64;
 
     private final ScannableMap<Bytes> members = new ScannableMap<>();
     private final HashOrder order;
@@ -33,7 +35,13 @@ public final class SetValue implements Value {
 
     @Override
     public String encoding() {
-        return isSorted ? "intset" : "hashtable";
+        if (isSorted) {
+            return "intset";
+        }
+        return size() <= MOST_PACKED_MEMBERS
+                        && members.keys().stream().allMatch(member -> member.length() <= LONGEST_PACKED_BYTES)
+                ? "listpack"
+                : "hashtable";
     }
 
     @Override
@@ -97,8 +105,6 @@ public final class SetValue implements Value {
 
     /** {@return the next members of a scan, as in {@link ScannableMap#scan}. A sorted set of integers has a single page} */
     public ScannableMap.Page scan(long cursor, long count) {
-        return isSorted
-                ? new ScannableMap.Page(0, members())
-                : members.scan(cursor, count).sorted(order);
+        return isSorted ? new ScannableMap.Page(0, members()) : members.scan(cursor, count, order);
     }
 }

@@ -125,7 +125,7 @@ public final class SortedSetValue implements Value, Scores {
         if (isCompact()) {
             return new Page(0, members());
         }
-        ScannableMap.Page page = members.scan(cursor, count).sorted(order);
+        ScannableMap.Page page = members.scan(cursor, count, order);
         return new Page(
                 page.cursor(),
                 page.keys().stream().map(members::get).filter(Objects::nonNull).toList());

@@ -107,6 +107,7 @@ public final class RedisEngine extends LiveEngine {
         this.history = new RedisHistory(live, recording, ledger, servers);
         Map<String, String> own = new TreeMap<>(parameters);
         own.put("cluster-enabled", "yes");
+        own.put("databases", "1"); // observed: a node of a cluster replaces the value of its configuration
         for (int i = 0; i < count; i++) {
             int index = i;
             AtomicInteger starts = new AtomicInteger();
@@ -159,12 +160,15 @@ public final class RedisEngine extends LiveEngine {
 
     private void start(LiveNodes live) {
         slots.forEach(NodeSlot::start);
-        live.await(
-                "all servers have their data",
-                () -> slots.stream()
-                        .allMatch(slot -> slot.ask("say whether it has its data", RedisNode::isReady)
-                                .orElse(false)));
+        live.await("all servers have their data", this::areAllReady);
+        live.await("all masters know that their replicas have the data", this::areAllReady);
         live.markUp();
+    }
+
+    private boolean areAllReady() {
+        return slots.stream()
+                .allMatch(slot -> slot.ask("say whether it has its data", RedisNode::isReady)
+                        .orElse(false));
     }
 
     /** {@return the node that listens at an address} */
@@ -232,6 +236,11 @@ public final class RedisEngine extends LiveEngine {
      */
     public List<LostWrite> lostWrites() {
         return checker.lostWrites();
+    }
+
+    /** Leaves the writes that are lost by now out of later results. */
+    public void forgetLosses() {
+        checker.forgetLosses();
     }
 
     /** {@return what the clients have asked and were answered} */

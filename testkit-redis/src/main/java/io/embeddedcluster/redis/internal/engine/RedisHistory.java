@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.check.RedisFindings;
 import io.embeddedcluster.redis.internal.check.Servers;
@@ -65,7 +66,8 @@ final class RedisHistory implements History {
     @Override
     public List<Finding> findings() {
         requireOpen();
-        return recording.isOn() ? new RedisFindings(ledger, servers, live.journal()).after(earlierCounts) : List.of();
+        HistorySetting.requireOn(recording.isOn());
+        return new RedisFindings(ledger, servers, live.journal()).after(earlierCounts);
     }
 
     private void requireOpen() {

@@ -68,6 +68,16 @@ public final class Topology {
         return served;
     }
 
+    /** {@return whether all servers run and have their data, and serve their keys} A wiped server has left its cluster, which may then stay down. */
+    public boolean hasRecovered() {
+        Map<Integer, ServerRole> roles = roles();
+        return isFullyReplicated()
+                && (roles.values().stream().allMatch(ServerRole::isOk)
+                        || roles.values().stream()
+                                .anyMatch(role -> role.master().isEmpty()
+                                        && role.claimedSlots().isEmpty()));
+    }
+
     /** {@return whether all servers run, and each replica has received all that its master had written when this method began} */
     public boolean isFullyReplicated() {
         Map<Integer, ServerRole> before = roles();
@@ -75,9 +85,9 @@ public final class Topology {
         return now.size() == servers.size()
                 && !hasReplacedMaster(now)
                 && now.values().stream()
-                        .allMatch(role -> role.master().isEmpty()
-                                || (role.hasData()
-                                        && role.offset() >= offset(role.master().get(), before)));
+                        .allMatch(role -> role.hasData()
+                                && (role.master().isEmpty()
+                                        || role.offset() >= offset(role.master().get(), before)));
     }
 
     /** A master that was replaced still claims its slots until it hears of its successor. Then it becomes a replica that needs data. */

@@ -1,6 +1,8 @@
 package io.embeddedcluster.redis.internal.history;
 
 import io.embeddedcluster.internal.host.NodeName;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +36,14 @@ public final class Branch {
     private final Beginning beginning;
     private final @Nullable Branch parent;
     private final long parentEnd;
+    private final Set<NodeName> holders;
     private volatile long lastSeenMillis;
 
     Branch(Beginning beginning, @Nullable Branch parent, long parentEnd) {
         this.beginning = beginning;
         this.parent = parent;
+        this.holders = parent == null ? ConcurrentHashMap.newKeySet() : parent.holders;
+        holders.add(beginning.node());
         this.parentEnd = parentEnd;
         this.lastSeenMillis = beginning.millis();
     }
@@ -56,6 +61,24 @@ public final class Branch {
     /** {@return the number of the last change that this branch has taken over from its parent} */
     public long parentEnd() {
         return parentEnd;
+    }
+
+    /** {@return the first branch of this data, which began without data} */
+    public Branch root() {
+        Branch root = this;
+        while (root.parent != null) {
+            root = root.parent;
+        }
+        return root;
+    }
+
+    void heldBy(NodeName node) {
+        holders.add(node);
+    }
+
+    /** {@return whether a node has ever had the data of a branch with the same root} */
+    public boolean wasHeldBy(NodeName node) {
+        return holders.contains(node);
     }
 
     void seen(long millis) {

@@ -76,7 +76,10 @@ public final class DataHistory {
 
     /** The server continues with the changes of a master, and has the same ones so far. */
     public void follow(String id) {
-        branch = ledger.branch(id).orElse(branch);
+        ledger.branch(id).ifPresent(followed -> {
+            followed.heldBy(node);
+            branch = followed;
+        });
     }
 
     /** The server is still a master. */
@@ -137,6 +140,12 @@ public final class DataHistory {
     /** The server has won an election. */
     public void elected(long epoch, BitSet slots) {
         ledger.elected(new Election(node, epoch, slots));
+    }
+
+    /** Another server has got these keys from {@code MIGRATE}, with all their changes so far. */
+    public void migrated(List<Bytes> keys) {
+        Position position = position();
+        keys.forEach(key -> ledger.migrated(key, position));
     }
 
     /**

@@ -2,8 +2,10 @@ package io.embeddedcluster.redis.internal.history;
 
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,13 @@ public final class WriteLedger {
     private final Map<String, Long> confirmedOffsets = new TreeMap<>();
     private final List<Election> elections = new ArrayList<>();
     private final List<Release> releases = new ArrayList<>();
+    private final Deque<Migration> migrations = new ArrayDeque<>();
+
+    /** The lost writes of earlier tests. */
+    private Set<Position> forgotten = Set.of();
+
+    /** {@code MIGRATE} has given a key to another server, with the changes up to this position. */
+    public record Migration(Bytes key, Position position) {}
 
     /** A replica has replaced its master by votes, and has got its slots. */
     public record Election(NodeName winner, long epoch, BitSet slots) {}
@@ -87,5 +96,27 @@ public final class WriteLedger {
     /** {@return all slots that have moved, in this order} */
     public synchronized List<Release> releases() {
         return List.copyOf(releases);
+    }
+
+    synchronized void migrated(Bytes key, Position position) {
+        if (migrations.size() == NodeWrites.CAPACITY) {
+            migrations.removeFirst();
+        }
+        migrations.addLast(new Migration(key, position));
+    }
+
+    /** {@return the newest migrations of keys} */
+    public synchronized List<Migration> migrations() {
+        return List.copyOf(migrations);
+    }
+
+    /** Sets the lost writes that later results leave out. */
+    public synchronized void forget(Set<Position> lost) {
+        forgotten = Set.copyOf(lost);
+    }
+
+    /** {@return whether later results leave out the loss of this write} */
+    public synchronized boolean isForgotten(Position write) {
+        return forgotten.contains(write);
     }
 }

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.KeyValues;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
+import io.embeddedcluster.redis.AppendFsync;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
@@ -46,8 +47,10 @@ public record RedisSpec(EmbeddedRedis annotation, long seed, boolean hasHistory)
     }
 
     private RedisClusterBuilder builder() {
-        RedisClusterBuilder builder =
-                RedisCluster.builder().seed(seed).history(hasHistory).appendFsync(annotation.appendFsync());
+        RedisClusterBuilder builder = RedisCluster.builder().seed(seed).history(hasHistory);
+        if (annotation.appendFsync() != AppendFsync.EVERYSEC) {
+            builder.appendFsync(annotation.appendFsync());
+        }
         if (!annotation.cluster()) {
             builder.singleServer();
         }

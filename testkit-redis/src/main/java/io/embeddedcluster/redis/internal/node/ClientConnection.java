@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
@@ -32,8 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientConnection implements StreamHandler, ClientState.Connection {
 
-    /** While a command waits, the client can send this many bytes of further requests. */
-    private static final int MOST_WAITING_BYTES = 1 << 20;
+    /** A client can send a whole pipeline before it reads a reply. So the server always reads, and ends the connection beyond this limit. */
+    private static final long MOST_WAITING_BYTES = HeapShare.limit(1 << 30);
+
+    /** If this many bytes of replies wait for a client, the server serves its next request only when the client has read them. */
+    private static final int MOST_UNREAD_BYTES = 64 << 20;
 
     /** The replies to a pipeline leave together, in pieces of about this size. */
     private static final int PIECE_BYTES = 16 << 10;
@@ -53,6 +57,12 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     private boolean isServing;
     private boolean isInLoop;
+
+    /** Whether a fault holds back the present request or its reply. */
+    private boolean isDisturbed;
+
+    private long unreadBytes;
+
     /** The messages to the client while its own command runs. They follow the reply to this command. */
     private final List<Reply> heldMessages = new ArrayList<>();
 
@@ -100,11 +110,12 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (recording.isOn() && !stream.isInternal()) {
             recorder().received(bytes);
         }
+        if (requests.heldBytes() + bytes.remaining() > MOST_WAITING_BYTES) {
+            close("more than " + MOST_WAITING_BYTES + " bytes of requests wait");
+            return;
+        }
         requests.add(bytes);
         serveNext();
-        if (isServing && requests.waitingBytes() > MOST_WAITING_BYTES) {
-            stream.reading(false);
-        }
     }
 
     private ConnectionRecorder recorder() {
@@ -117,6 +128,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     @Override
     public void onWritable() {
+        unreadBytes = 0;
         serveNext();
     }
 
@@ -124,8 +136,28 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     public void onClosed(String reason) {
         if (replica != null) {
             replica.onClosed(reason);
+        } else {
+            runRemaining();
         }
         forget();
+    }
+
+    /** Redis runs all requests that it has read, up to a command that blocks. Here, they may still wait behind a reply that waits for the disk. */
+    private void runRemaining() {
+        try {
+            while (!isDisturbed && !client.isEnding() && !server.isBlocked(client)) {
+                Optional<List<Bytes>> request = requests.next();
+                InstalledRules rules = host.edge().rules();
+                if (request.isEmpty()
+                        || (rules != null
+                                && !rules.onRequest(atEdge(request.get())).isPass())) {
+                    return;
+                }
+                run(request.get(), reply -> {});
+            }
+        } catch (RequestException malformed) {
+            host.journal().record("connection-refused", "peer=" + stream.peer() + " reason=" + malformed.getMessage());
+        }
     }
 
     /** Serves requests until none has arrived, or until one waits. The reply to a request calls this method again, and returns to the loop. */
@@ -135,11 +167,11 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         }
         isInLoop = true;
         try {
-            while (!isServing && stream.isOpen() && stream.isWritable()) {
+            while (!isServing && stream.isOpen() && unreadBytes < MOST_UNREAD_BYTES) {
                 requests.setStrange(server.needsPassword(client));
                 Optional<List<Bytes>> request = requests.next();
                 if (request.isEmpty()) {
-                    stream.reading(true);
+
                     return;
                 }
                 if (isHttp(request.get().get(0))) {
@@ -175,15 +207,25 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             return;
         }
         EdgeRequest atEdge = atEdge(request);
-        rules.onRequest(atEdge).carryOut(new RequestFaults(request, reply -> answerAtEdge(atEdge, reply)));
+        RequestVerdict verdict = rules.onRequest(atEdge);
+        isDisturbed = !verdict.isPass();
+        verdict.carryOut(new RequestFaults(request, reply -> answerAtEdge(atEdge, reply)));
     }
 
     private void run(List<Bytes> request, Consumer<Reply> answer) {
         isRunning = true;
-        server.execute(
-                client,
-                request,
-                frozenTopology.isActive() ? reply -> answer.accept(frozenTopology.replace(request, reply)) : answer);
+        try {
+            server.execute(
+                    client,
+                    request,
+                    frozenTopology.isActive()
+                            ? reply -> answer.accept(frozenTopology.replace(request, reply))
+                            : answer);
+        } catch (RuntimeException | StackOverflowError defect) {
+            write(Reply.error("ERR the testkit itself has failed, and the test will fail too"));
+            end();
+            throw defect;
+        }
         isRunning = false;
         heldMessages.forEach(this::write);
         heldMessages.clear();
@@ -201,12 +243,16 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     private void answerAtEdge(EdgeRequest request, Reply reply) {
         InstalledRules rules = host.edge().rules();
-        (rules == null ? AnswerVerdict.PASS : rules.onAnswer(request)).carryOut(new ReplyFaults(reply));
+        AnswerVerdict verdict = rules == null ? AnswerVerdict.PASS : rules.onAnswer(request);
+        isDisturbed = !verdict.isPass();
+        verdict.carryOut(new ReplyFaults(reply));
     }
 
     /** Sends the reply to the present request, and serves the next one. */
     private void answer(Reply reply) {
-        boolean isSent = client.wantsReply() && stream.isOpen();
+        isDisturbed = false;
+        // The confirmations of subscriptions are messages, which CLIENT REPLY OFF does not stop.
+        boolean isSent = (client.wantsReply() || reply instanceof Reply.Sequence) && stream.isOpen();
         server.replied(client, isSent && !(reply instanceof Reply.Failure));
         if (recorder != null) {
             recorder.served(reply, isSent);
@@ -238,6 +284,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (writer != null) {
             unsent = null;
             stream.send(writer.toBuffer());
+            unreadBytes = stream.isWritable() ? 0 : unreadBytes + writer.size();
         }
     }
 

@@ -33,10 +33,9 @@ final class DataCommands {
     private DataCommands() {}
 
     /** Adds the commands for keys of any type. */
-    static void addForKeys(
-            CommandTable commands, Host host, List<Keyspace> databases, HashOrder order, boolean isCluster) {
+    static void addForKeys(CommandTable commands, Host host, List<Keyspace> databases, HashOrder order) {
         ExpiryCommands.addTo(commands);
-        new KeyCommands(databases, host.random("keys"), order, isCluster).addTo(commands);
+        new KeyCommands(databases, host.random("keys"), order).addTo(commands);
     }
 
     /** Adds the commands for values, except the plain commands for strings. */

@@ -1,8 +1,10 @@
 package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
+import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.effect.EffectReader;
@@ -10,6 +12,7 @@ import io.embeddedcluster.redis.internal.effect.Snapshot;
 import io.embeddedcluster.redis.internal.history.AcknowledgedWrite;
 import io.embeddedcluster.redis.internal.history.Branch;
 import io.embeddedcluster.redis.internal.history.DataHistory;
+import io.embeddedcluster.redis.internal.history.WrittenKeys;
 import io.embeddedcluster.redis.internal.persistence.AppendOnlyFile;
 import io.embeddedcluster.redis.internal.replication.ReplicatedData;
 import io.embeddedcluster.redis.internal.replication.Replication;
@@ -18,10 +21,13 @@ import io.embeddedcluster.redis.internal.wire.RequestException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Copies the data of a server to its disk and to its replicas, and gets it back from there. */
 final class DataCopies implements ReplicatedData {
+
+    private static final Set<String> FOR_ALL_KEYS = Set.of("flushall", "flushdb", "swapdb");
 
     private final Host host;
     private final NodeSetup setup;
@@ -31,6 +37,7 @@ final class DataCopies implements ReplicatedData {
     private final DataHistory history;
     private final AppendOnlyFile file;
     private final Replication replication;
+    private final Loading loading;
     private boolean isRepeating;
 
     /**
@@ -48,6 +55,7 @@ final class DataCopies implements ReplicatedData {
         this.whenReplica = whenReplica;
         this.history = new DataHistory(setup.ledger(), host.name(), host.clock());
         this.file = new AppendOnlyFile(host, setup.settings(), this::snapshot, setup.exit());
+        this.loading = new Loading(host.clock(), setup.settings());
         this.replication = new Replication(host, setup.settings(), setup.directory(), this);
     }
 
@@ -72,10 +80,23 @@ final class DataCopies implements ReplicatedData {
 
     /** Loads the data of the last run, and begins to follow a master if the configuration names one. */
     void start() {
-        file.start(this::repeat, replication::confirmed);
+        file.start(this::load, replication::confirmed);
+        loading.begin();
         history.begin(
                 file.hasLoaded() ? Branch.Reason.RESTART : Branch.Reason.START, replication.id(), replication.offset());
         replication.start();
+    }
+
+    private void load(List<Effect> group) {
+        if (!DataHistory.isMark(group)) {
+            loading.count(group);
+        }
+        repeat(group);
+    }
+
+    /** {@return whether the server answers {@code LOADING}} */
+    boolean isLoading() {
+        return loading.isActive();
     }
 
     /** Repeats a change that another server, or the last run of this one, has made. */
@@ -101,16 +122,28 @@ final class DataCopies implements ReplicatedData {
         replication.add(group);
     }
 
-    /** {@return a write of a client that has just changed the data} */
-    AcknowledgedWrite written(String command, Bytes key, int database) {
-        return new AcknowledgedWrite(
-                history.position(),
-                command,
-                key,
-                database,
-                replication.offset(),
-                host.clock().millis(),
-                file.keepsAcknowledgedWrites());
+    /**
+     * Remembers a write of a client until the client gets the reply. Redis does not promise to keep what clients write on a replica.
+     *
+     * @param changed the keys that the write has just changed
+     */
+    void note(List<Bytes> changed, CommandTable.Entry command, Call call) {
+        if (replication.isReplica()) {
+            return;
+        }
+        boolean isForAllKeys = FOR_ALL_KEYS.contains(command.spec().name());
+        List<Bytes> named = command.keys().apply(call.argumentsFrom(0));
+        List<Bytes> keys = isForAllKeys ? List.of() : changed.isEmpty() ? named : changed;
+        Bytes first = !named.isEmpty() ? named.get(0) : keys.isEmpty() ? Bytes.EMPTY : keys.get(0);
+        call.client()
+                .setWrite(new AcknowledgedWrite(
+                        history.position(),
+                        command.spec().name(),
+                        new WrittenKeys(first, keys, call.keys().missing(keys)),
+                        call.client().database(),
+                        replication.offset(),
+                        host.clock().millis(),
+                        file.keepsAcknowledgedWrites()));
     }
 
     /**
@@ -130,6 +163,9 @@ final class DataCopies implements ReplicatedData {
                 && !command.flags().contains("stale")) {
             throw new CommandException(
                     "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
+        }
+        if (isLoading() && !command.flags().contains("loading")) {
+            throw new CommandException("LOADING Redis is loading the dataset in memory");
         }
     }
 
@@ -165,13 +201,14 @@ final class DataCopies implements ReplicatedData {
             try {
                 Optional<List<Effect>> group = reader.next();
                 while (group.isPresent()) {
-                    repeat(group.get());
+                    load(group.get());
                     group = reader.next();
                 }
             } catch (RequestException damage) {
                 host.journal().record("snapshot-damaged", String.valueOf(damage.getMessage()));
             }
         });
+        loading.begin();
     }
 
     @Override
@@ -192,6 +229,11 @@ final class DataCopies implements ReplicatedData {
     @Override
     public boolean isDurable(long position) {
         return file.isDurable(position);
+    }
+
+    @Override
+    public void syncForWaiter(Runnable synced) {
+        file.syncForWaiter(synced);
     }
 
     @Override

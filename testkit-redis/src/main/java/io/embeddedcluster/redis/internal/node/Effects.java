@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Collects the effects of commands in groups. A replica applies a group as a whole or not at all, and so does a server that loads its data. */
 final class Effects {
@@ -16,8 +15,11 @@ final class Effects {
 
     private final Consumer<List<Effect>> receiver;
     private final List<Effect> group = new ArrayList<>();
-    /** The first effect of the group that a command has left, and not an expiry. */
-    private @Nullable List<Bytes> written;
+    /** The keys that commands have changed since the last group. */
+    private final List<Bytes> changedKeys = new ArrayList<>();
+
+    /** Whether a command has left an effect on data since the last group. An expiry and a message are no such effect. */
+    private boolean hasWritten;
 
     private boolean hasChanged;
 
@@ -27,7 +29,8 @@ final class Effects {
     }
 
     /** The present command has changed a key. */
-    void changed() {
+    void changed(Bytes key) {
+        changedKeys.add(key);
         hasChanged = true;
     }
 
@@ -40,7 +43,7 @@ final class Effects {
     void add(int database, Call call) {
         for (List<Bytes> command : call.effects(hasChanged)) {
             group.add(new Effect(database, command));
-            written = written == null ? command : written;
+            hasWritten |= !command.get(0).isWord("publish") && !command.get(0).isWord("spublish");
         }
         hasChanged = false;
     }
@@ -48,17 +51,18 @@ final class Effects {
     /**
      * Hands on the effects since the last group. Must be called after each request.
      *
-     * @return the first effect that a command has left; empty if the command has left no effect
+     * @return the keys that commands have changed, which can be none for a write to a consumer group; empty if no command has written
      */
     Optional<List<Bytes>> endGroup() {
-        Optional<List<Bytes>> first = Optional.ofNullable(written);
-        written = null;
+        Optional<List<Bytes>> written = hasWritten ? Optional.of(List.copyOf(changedKeys)) : Optional.empty();
+        changedKeys.clear();
+        hasWritten = false;
         hasChanged = false;
         if (!group.isEmpty()) {
             List<Effect> ended = List.copyOf(group);
             group.clear();
             receiver.accept(ended);
         }
-        return first;
+        return written;
     }
 }

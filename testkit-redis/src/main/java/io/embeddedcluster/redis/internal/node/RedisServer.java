@@ -30,7 +30,6 @@ import io.embeddedcluster.redis.internal.command.TrackingCommands;
 import io.embeddedcluster.redis.internal.command.TransactionCommands;
 import io.embeddedcluster.redis.internal.command.WatchedKeys;
 import io.embeddedcluster.redis.internal.command.script.ScriptCommands;
-import io.embeddedcluster.redis.internal.command.script.ScriptServer;
 import io.embeddedcluster.redis.internal.data.HashOrder;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.KeyspaceListener;
@@ -53,7 +52,6 @@ import java.util.function.Consumer;
 /** The databases of one server, and the commands that clients run on them. */
 final class RedisServer {
 
-    private static final int DATABASES = 16;
     private static final Bytes DEL = Bytes.of("DEL");
 
     /** How often the server deletes keys whose time is over. */
@@ -74,14 +72,16 @@ final class RedisServer {
     private final Optional<ClusterPart> cluster;
     private final Admission admission;
     private final Pause pause = new Pause();
+    private final HashOrder order;
 
     RedisServer(Host host, NodeSetup setup) {
         this.host = host;
+        this.order = new HashOrder(host.random("order"));
         Settings settings = setup.settings();
         this.copies = new DataCopies(host, setup, databases, this::repeat, this::refuseWaiters);
         this.effects = new Effects(copies::add);
         this.tracking = new Tracking(clients, subscriptions, host::execute);
-        for (int i = 0; i < DATABASES; i++) {
+        for (int i = 0; i < settings.number("databases"); i++) {
             databases.add(new Keyspace(new Changes(i)));
         }
         events = new KeyspaceEvents(settings, databases, subscriptions);
@@ -104,27 +104,26 @@ final class RedisServer {
      * first groups are those with which clients begin.
      */
     private void addCommands(NodeSetup setup, TransactionCommands transactions) {
-        HashOrder order = new HashOrder(host.random("order"));
         long startMillis = host.clock().wallMillis();
         commands.addLater(() -> StringCommands.addTo(commands));
         commands.addLater(this::addClientCommands);
         commands.addLater(() -> new ClusterCommands(this::clusterMember).addTo(commands));
         commands.addLater(() -> addConnectionCommands(setup.settings(), startMillis));
-        commands.addLater(() -> DataCommands.addForKeys(commands, host, databases, order, cluster.isPresent()));
+        commands.addLater(() -> DataCommands.addForKeys(commands, host, databases, order));
         commands.addLater(() -> addServerCommands(setup, transactions));
         commands.addLater(() -> DataCommands.addForValues(commands, host, order, cluster.isPresent()));
     }
 
     private void addClientCommands() {
-        ClientList list = new ClientList(
-                subscriptions, tracking, client -> waiters.of(client).isPresent() || pause.isWaiting(client));
+        ClientList list = new ClientList(subscriptions, tracking, this::isBlocked);
         new ClientCommands(clients, list, this::unblock).addTo(commands);
     }
 
     private void addConnectionCommands(Settings settings, long startMillis) {
-        new ConnectionCommands(DATABASES, authentication, subscriptions, this::forgetSession).addTo(commands);
+        new ConnectionCommands(databases.size(), authentication, subscriptions, this::forgetSession).addTo(commands);
         new HelloCommand(authentication, cluster.isPresent(), copies.replication()::isReplica).addTo(commands);
-        Information information = ServerInformation.of(host, settings, startMillis, clients, databases, copies);
+        Information information =
+                ServerInformation.of(host, settings, startMillis, clients, this::isBlocked, databases, copies);
         new ServerCommands(databases, information).addTo(commands);
     }
 
@@ -142,7 +141,8 @@ final class RedisServer {
         new PubSubCommands(subscriptions, cluster.<PubSubCommands.Cluster>map(part -> part.member()::publish))
                 .addTo(commands);
         new ReplicationCommands(copies.replication(), settings).addTo(commands);
-        ScriptCommands scripts = new ScriptCommands(settings, commands, new ScriptAccess(), host.clock()::wallMillis);
+        ScriptAccess access = new ScriptAccess(copies, cluster.map(ClusterPart::gate), this::runInside);
+        ScriptCommands scripts = new ScriptCommands(settings, commands, access, host.clock()::wallMillis);
         scripts.addTo(commands);
         host.whenOver(scripts::close);
         new TrackingCommands(clients, tracking).addTo(commands);
@@ -157,7 +157,7 @@ final class RedisServer {
     private void deleteExpired() {
         setTime();
         if (!pause.isActive()) {
-            databases.forEach(Keyspace::deleteExpired);
+            databases.forEach(database -> database.deleteExpired(order));
         }
         effects.endGroup();
         waiters.serve();
@@ -201,13 +201,16 @@ final class RedisServer {
         }
         setTime();
         Entry command = commands.find(request);
+        if (command.spec().name().equals("ssubscribe")) {
+            cluster.ifPresent(ClusterPart::endLostSubscriptions);
+        }
         client.note(command.spec().name(), databases.get(0).nowMillis());
         Call call = new Call(request, client, databases.get(client.database()));
         long offset = copies.replication().offset();
         long position = copies.position();
         Reply reply = run(call, request);
         tracking.handled(client, request.get(0));
-        effects.endGroup().ifPresent(effect -> noteWrite(call, command, effect));
+        effects.endGroup().ifPresent(write -> copies.note(write, command, call));
         if (copies.replication().offset() != offset) {
             client.setWrittenOffset(copies.replication().offset());
         }
@@ -227,20 +230,6 @@ final class RedisServer {
     /** A fault has answered a request with an error. */
     void refused(ClientState client, List<Bytes> request) {
         admission.refused(client, request);
-    }
-
-    /** Remembers a write until the client gets the reply. A transaction has no keys, so its first effect names the key. */
-    private void noteWrite(Call call, Entry command, List<Bytes> effect) {
-        if (copies.replication().isReplica()) {
-            return; // Redis does not promise to keep what clients write on a replica.
-        }
-        List<Bytes> own = command.keys().apply(call.argumentsFrom(0));
-        List<Bytes> keys = own.isEmpty() ? commands.find(effect).keys().apply(effect) : own;
-        call.client()
-                .setWrite(copies.written(
-                        command.spec().name(),
-                        keys.isEmpty() ? Bytes.EMPTY : keys.get(0),
-                        call.client().database()));
     }
 
     /**
@@ -270,6 +259,7 @@ final class RedisServer {
 
     /** Deletes keys that another server has got from a client's {@code MIGRATE}. */
     private void deleteMoved(ClientState client, List<Bytes> keys) {
+        copies.history().migrated(keys);
         List<Bytes> deletion = new ArrayList<>(List.of(DEL));
         deletion.addAll(keys);
         repeat(List.of(new Effect(client.database(), deletion)));
@@ -331,9 +321,10 @@ final class RedisServer {
             if (!(reply instanceof Reply.Failure)) {
                 leaveEffects(database, command, call);
             }
-            effects.endGroup().ifPresent(effect -> noteWrite(call, command, effect));
+            effects.endGroup().ifPresent(write -> copies.note(write, command, call));
             // The next request of a served client runs after all waiting clients had their turn.
-            host.execute(() -> copies.whenVisible(() -> answer.accept(reply)));
+            Reply sent = reply instanceof Reply.Failure ? redirection(call).orElse(reply) : reply;
+            host.execute(() -> copies.whenVisible(() -> answer.accept(sent)));
         });
         waiters.add(waiter);
         if (!need.time().isZero()) {
@@ -345,6 +336,19 @@ final class RedisServer {
         }
     }
 
+    /** A stream that has moved is not missing. Redis runs a woken command again, so its client gets a redirection. */
+    private Optional<Reply> redirection(Call call) {
+        return cluster.flatMap(part -> part.gate().refusal(call.client(), call.argumentsFrom(0)))
+                .map(Reply::error);
+    }
+
+    /** {@return whether the present command of a client waits for a key, for replicas, or for the end of a pause} */
+    boolean isBlocked(ClientState client) {
+        return waiters.of(client).isPresent()
+                || pause.isWaiting(client)
+                || copies.replication().isWaiting(client);
+    }
+
     private ClusterMember clusterMember() {
         return cluster.map(ClusterPart::member)
                 .orElseThrow(() -> new CommandException("ERR This instance has cluster support disabled"));
@@ -353,11 +357,12 @@ final class RedisServer {
     /** {@return whether clients find all data: the server has the data of its master, and the cluster serves all slots} */
     boolean isReady() {
         return !copies.replication().isStale()
+                && copies.replication().areReplicasOnline()
                 && cluster.map(ClusterPart::member).stream().allMatch(ClusterMember::isReady);
     }
 
     ServerRole role() {
-        return ServerRole.of(copies.replication(), cluster());
+        return ServerRole.of(copies, cluster());
     }
 
     Optional<SlotOwner> ownerOf(int slot, String ownAddress) {
@@ -426,27 +431,6 @@ final class RedisServer {
         copies.replication().forget(client);
     }
 
-    /** Runs the commands of scripts. */
-    private final class ScriptAccess implements ScriptServer {
-
-        @Override
-        public void requireWritable() {
-            copies.requireWritable();
-        }
-
-        @Override
-        public void requireLocal(ClientState client, List<Bytes> request) {
-            if (cluster.flatMap(part -> part.gate().refusal(client, request)).isPresent()) {
-                throw new CommandException("ERR Script attempted to access a non local key in a cluster node");
-            }
-        }
-
-        @Override
-        public Reply run(ClientState client, List<Bytes> request) {
-            return runInside(client, request);
-        }
-    }
-
     /** Tells the waiting clients of one database that a key has changed. */
     private final class Changes implements KeyspaceListener {
 
@@ -458,7 +442,7 @@ final class RedisServer {
 
         @Override
         public void changed(Bytes key) {
-            effects.changed();
+            effects.changed(key);
             events.changed(database, key);
             tracking.changed(key);
             watched.changed(database, key);

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.Clients;
 import io.embeddedcluster.redis.internal.command.Information;
 import io.embeddedcluster.redis.internal.command.ServerCommands;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /** The sections of {@code INFO} that every server has. They leave out the fields that describe the process of a real server, such as its memory. */
 final class ServerInformation {
@@ -32,6 +34,7 @@ final class ServerInformation {
             Settings settings,
             long startMillis,
             Clients clients,
+            Predicate<ClientState> isBlocked,
             List<Keyspace> databases,
             DataCopies copies) {
         ServerInformation server = new ServerInformation(host, settings, startMillis);
@@ -39,12 +42,24 @@ final class ServerInformation {
         information.add("Server", server::describe);
         information.add(
                 "Clients",
-                () -> fields("connected_clients", clients.count(), "maxclients", settings.text("maxclients")));
-        information.add("Persistence", () -> copies.file().fields());
+                () -> fields(
+                        "connected_clients",
+                        clients.count(),
+                        "maxclients",
+                        settings.text("maxclients"),
+                        "blocked_clients",
+                        clients.all().stream().filter(isBlocked).count()));
+        information.add("Persistence", () -> persistence(copies));
         information.add("Replication", () -> ReplicationFields.of(copies.replication(), settings));
         information.add("Cluster", () -> fields("cluster_enabled", server.isCluster ? 1 : 0));
         information.add("Keyspace", () -> describe(databases));
         return information;
+    }
+
+    private static Map<String, ?> persistence(DataCopies copies) {
+        Map<String, Object> fields = new LinkedHashMap<>(fields("loading", copies.isLoading() ? 1 : 0));
+        fields.putAll(copies.file().fields());
+        return fields;
     }
 
     private Map<String, ?> describe() {

@@ -227,12 +227,19 @@ public final class AppendOnlyFile {
     }
 
     private void sync() {
+        sync(() -> {});
+    }
+
+    private void sync(Runnable done) {
         DiskFile file = increment;
         if (file != null) {
             runningSyncs++;
             long count = writtenCount;
             coveredCount = count;
-            file.sync(failure -> synced(count, failure));
+            file.sync(failure -> {
+                synced(count, failure);
+                done.run();
+            });
         }
     }
 
@@ -246,6 +253,14 @@ public final class AppendOnlyFile {
         writeAll();
         release();
         whenSynced.run();
+    }
+
+    /** Syncs for a client that waits, if {@code aof-sync-on-wait} asks for this. Runs the action after this sync. */
+    public void syncForWaiter(Runnable synced) {
+        if (increment != null && settings.isOn("aof-sync-on-wait")) {
+            writeAll();
+            sync(synced);
+        }
     }
 
     /** Must be called often. Writes what has waited, and shortens the file if it has grown. */
@@ -339,7 +354,7 @@ public final class AppendOnlyFile {
     /** {@return the section of {@code INFO} about persistence} */
     public Map<String, ?> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("loading", 0);
+
         fields.put("aof_enabled", increment == null ? 0 : 1);
         fields.put("aof_rewrite_in_progress", isRewriting ? 1 : 0);
         fields.put("aof_last_write_status", problem.isEmpty() ? "ok" : "err");

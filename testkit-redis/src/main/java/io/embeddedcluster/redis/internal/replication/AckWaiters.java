@@ -79,6 +79,10 @@ final class AckWaiters {
         }
     }
 
+    boolean has(ClientState client) {
+        return waiting.stream().anyMatch(waiter -> waiter.client().equals(client));
+    }
+
     /** Forgets a client whose connection has ended. */
     void forget(ClientState client) {
         waiting.removeIf(waiter -> waiter.client().equals(client));

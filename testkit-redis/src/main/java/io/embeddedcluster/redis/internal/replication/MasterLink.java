@@ -189,7 +189,9 @@ final class MasterLink {
             }
             List<Bytes> first =
                     group.isEmpty() ? List.of(Bytes.EMPTY) : group.get(0).command();
-            if (first.get(0).isWord("replconf")) {
+            if (first.get(0).isWord("replconf") && first.get(1).isWord("sync")) {
+                replication.syncForMaster(MasterLink.this::confirm);
+            } else if (first.get(0).isWord("replconf")) {
                 confirm();
             } else if (!first.get(0).isWord("ping")) {
                 replication.data().apply(group);

@@ -29,6 +29,9 @@ public interface ReplicatedData {
     /** {@return whether the groups up to this position survive a power loss; false if the server keeps nothing on its disk} */
     boolean isDurable(long position);
 
+    /** A client waits for the disk. If the configuration asks for this, the server syncs at once, and then runs the action. */
+    void syncForWaiter(Runnable synced);
+
     /** The server is now a replica, or a master. */
     void roleChanged(boolean isReplica);
 }

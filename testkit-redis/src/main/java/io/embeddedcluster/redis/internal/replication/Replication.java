@@ -170,8 +170,40 @@ public final class Replication {
 
     /** Serves the clients that wait for replicas or disks, because one of them has more writes now. */
     public void confirmed() {
+        countGoodReplicas();
         waiters.serve();
         handover.proceed();
+    }
+
+    /** {@return whether a client waits for replicas or disks} */
+    public boolean isWaiting(ClientState client) {
+        return waiters.has(client);
+    }
+
+    /** {@return whether each connected replica has confirmed that it has the data} */
+    public boolean areReplicasOnline() {
+        return replicas.stream().allMatch(ReplicaLink::isOnline);
+    }
+
+    /** Lets this server and its replicas sync for a client that waits for their disks. */
+    void askForSyncs() {
+        data.syncForWaiter(() -> {});
+        if (settings.isOn("aof-sync-on-wait")) {
+            feed(EffectWriter.command(Call.command("REPLCONF", "SYNC")));
+        }
+    }
+
+    /** Syncs this replica, because a client of its master waits. */
+    void syncForMaster(Runnable synced) {
+        History before = history;
+        long syncedOffset = offset;
+        long position = data.position();
+        data.syncForWaiter(() -> {
+            if (history.equals(before) && data.isDurable(position)) {
+                durableOffset = Math.max(durableOffset, syncedOffset);
+            }
+            synced.run();
+        });
     }
 
     private void countGoodReplicas() {
@@ -326,7 +358,7 @@ public final class Replication {
     /** {@return up to which offset the disk of this server has the stream; -1 if it has nothing} */
     long durableOffset() {
         if (data.isDurable(markedPosition)) {
-            durableOffset = markedOffset;
+            durableOffset = Math.max(durableOffset, markedOffset);
             markedPosition = data.position();
             markedOffset = offset;
         }

@@ -32,7 +32,7 @@ public final class ReplicationCommands {
         table.add(CommandSpec.keyless("replicaof", 3, flags), this::replicaOf);
         table.add(CommandSpec.keyless("slaveof", 3, flags), this::replicaOf);
         table.add(CommandSpec.keyless("role", 1, "noscript", "loading", "stale", "fast"), call -> role());
-        table.add(CommandSpec.keyless("wait", 3, "noscript"), this::await);
+        table.add(CommandSpec.keyless("wait", 3), this::await);
         table.add(CommandSpec.keyless("waitaof", 4, "noscript"), this::awaitDisks);
     }
 
@@ -101,11 +101,15 @@ public final class ReplicationCommands {
         long offset = call.client().writtenOffset();
         long position = call.client().writtenPosition();
         AckWaiters waiters = replication.waiters();
+        BooleanSupplier isServed = () ->
+                (local == 0 || replication.data().isDurable(position)) && waiters.countDurable(offset) >= replicas;
+        if (!isServed.getAsBoolean()) {
+            replication.askForSyncs();
+        }
         return await(
                 call,
                 timeout,
-                () -> (local == 0 || replication.data().isDurable(position))
-                        && waiters.countDurable(offset) >= replicas,
+                isServed,
                 () -> Reply.array(
                         Reply.of(replication.data().isDurable(position)), Reply.of(waiters.countDurable(offset))));
     }

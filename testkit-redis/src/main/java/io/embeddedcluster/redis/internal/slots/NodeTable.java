@@ -151,6 +151,11 @@ public final class NodeTable {
         isChanged = true;
     }
 
+    /** Counts the slots of the former master as lost. So their subscriptions end when this replica is promoted, as in Redis 7.2. */
+    void markLost(KnownNode formerMaster) {
+        lost.or(formerMaster.slots());
+    }
+
     /** {@return the slots that this node or its master has lost since the last call} */
     public BitSet takeLost() {
         BitSet taken = lost;

@@ -29,6 +29,7 @@ final class OwnRole {
     void replaceMaster() {
         NodeTable table = around.table();
         table.masterOf(around.myself()).ifPresent(oldMaster -> {
+            table.markLost(oldMaster);
             table.setMaster(around.myself(), null);
             around.server().lead();
             ((BitSet) oldMaster.slots().clone()).stream().forEach(slot -> table.assign(slot, around.myself()));

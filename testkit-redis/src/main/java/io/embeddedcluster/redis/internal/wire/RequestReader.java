@@ -26,6 +26,7 @@ public final class RequestReader {
     private final List<Bytes> arguments = new ArrayList<>();
 
     private long missingArguments;
+    private long argumentBytes;
     private int missingBytes = -1;
     private boolean isStrange;
 
@@ -56,6 +57,11 @@ public final class RequestReader {
         copy.missingArguments = missingArguments;
         copy.missingBytes = missingBytes;
         return copy;
+    }
+
+    /** {@return how many bytes wait to be read, or belong to a request that is not complete} */
+    public long heldBytes() {
+        return waitingBytes() + argumentBytes;
     }
 
     /** {@return how many bytes wait to be read} */
@@ -91,6 +97,7 @@ public final class RequestReader {
             } else if (missingArguments == 0) {
                 List<Bytes> request = List.copyOf(arguments);
                 arguments.clear();
+                argumentBytes = 0;
                 return Optional.of(request);
             }
         }
@@ -119,6 +126,7 @@ public final class RequestReader {
             return false;
         }
         arguments.add(Bytes.wrap(Arrays.copyOfRange(waiting, position, position + missingBytes)));
+        argumentBytes += missingBytes;
         position += missingBytes + 2; // the line break after the argument
         missingBytes = -1;
         missingArguments--;

@@ -11,6 +11,7 @@ import io.embeddedcluster.redis.internal.history.AcknowledgedWrite;
 import io.embeddedcluster.redis.internal.history.Branch.Reason;
 import io.embeddedcluster.redis.internal.history.DataHistory;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
+import io.embeddedcluster.redis.internal.history.WrittenKeys;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.BitSet;
@@ -25,6 +26,8 @@ class LossFinderTest {
 
     private static final NodeName MASTER = NodeName.of("redis", 1);
     private static final NodeName REPLICA = NodeName.of("redis", 2);
+
+    private static final Bytes CART = Bytes.of("cart:7");
 
     private final WriteLedger ledger = new WriteLedger();
     private final DataHistory master = new DataHistory(ledger, MASTER, new TestClock());
@@ -52,7 +55,8 @@ class LossFinderTest {
 
     private AcknowledgedWrite write(boolean isDurable) {
         master.advance();
-        return new AcknowledgedWrite(master.position(), "set", Bytes.of("cart:7"), 0, 1204, millis, isDurable);
+        return new AcknowledgedWrite(
+                master.position(), "set", new WrittenKeys(CART, List.of(CART), List.of()), 0, 1204, millis, isDurable);
     }
 
     private Optional<Loss> find(AcknowledgedWrite write, DataHistory present) {
@@ -167,7 +171,7 @@ class LossFinderTest {
     @Test
     void movedSlotKeepsItsWrites() {
         AcknowledgedWrite write = write(false);
-        int slot = HashSlot.of(write.key());
+        int slot = HashSlot.of(CART);
         ServerView target = owner(slot);
         master.release(slot, List.of());
 
@@ -177,9 +181,9 @@ class LossFinderTest {
     @Test
     void keyThatWasLeftInAMovedSlotIsLost() {
         AcknowledgedWrite write = write(false);
-        int slot = HashSlot.of(write.key());
+        int slot = HashSlot.of(CART);
         ServerView target = owner(slot);
-        master.release(slot, List.of(write.key()));
+        master.release(slot, List.of(CART));
 
         assertThat(find(write, target).orElseThrow().write().cause()).isEqualTo(LossCause.SLOT_MOVED);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a comparison with a server of Redis 7.0 cannot show. */
+/** Tests the commands for sorted sets without a real server. */
 class SortedSetCommandsTest {
 
     private final CommandTable table = new CommandTable();

@@ -20,6 +20,7 @@ class ScannableMapTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void scanShowsEachKeyThatLasts(long seed) {
         Random random = new Random(seed);
+        HashOrder order = new HashOrder(random);
         Set<Bytes> lasting = new HashSet<>();
         for (int i = 0; i < 2 * LASTING; i++) {
             map.put(Bytes.of(i), i);
@@ -30,7 +31,7 @@ class ScannableMapTest {
         Set<Bytes> shown = new HashSet<>();
         long cursor = 0;
         do {
-            Page page = map.scan(cursor, 1 + random.nextInt(5));
+            Page page = map.scan(cursor, 1 + random.nextInt(5), order);
             shown.addAll(page.keys());
             cursor = page.cursor();
             for (int i = 0; i < 10; i++) {

@@ -20,7 +20,7 @@ class EffectsTest {
 
     @Test
     void commandThatChangesAKeyHandsOnItsRequest() {
-        effects.changed();
+        effects.changed(Bytes.of("a"));
         effects.add(3, call("SET a b"));
         effects.endGroup();
 
@@ -38,7 +38,7 @@ class EffectsTest {
     @Test
     void transactionHandsOnOneGroup() {
         effects.expired(0, Bytes.of("a"));
-        effects.changed();
+        effects.changed(Bytes.of("a"));
         effects.add(0, call("INCR a"));
         Call random = call("SPOP b");
         random.replaceEffects(List.of(Call.command("SREM", "b", "c")));

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   DOWN ------------&gt; RUNNING &lt;---------&gt; PAUSED
  *     ^                   |       resume      |
  *     +-------------------+-------------------+
- *        kill, powerLoss; from RUNNING also shutdown
+ *        kill, powerLoss, vanish; from RUNNING also shutdown
  * </pre>
  *
  * <p>Threading: any thread but an event loop. Calls return when the change is made. Changes run one after another: a start after a kill
@@ -162,8 +162,9 @@ public final class NodeSlot<P extends NodeProgram> {
      */
     public void start() {
         synchronized (transitions) {
-            if (mayStillListen) {
-                awaitFreePort(); // a fault has ended the node, and no call has waited
+            if (mayStillListen) { // the node has vanished, or a fault has ended it and no call has waited
+                machine.execute(machine::endSilence);
+                awaitFreePort();
             }
             try {
                 onLoop("start " + name(), () -> {
@@ -239,6 +240,23 @@ public final class NodeSlot<P extends NodeProgram> {
     /** Ends the node as a loss of power does. The data that was not synced to disk is lost. */
     public void powerLoss() {
         end("power-loss", machine::powerLoss);
+    }
+
+    /** As {@link #powerLoss}, but no peer gets an answer until the node starts again. */
+    public void vanish() {
+        synchronized (transitions) {
+            turnAway(AcceptPolicy.IGNORE, true);
+            try {
+                onLoop("let " + name() + " vanish", () -> {
+                    require(state != State.DOWN, "is down already");
+                    down("vanish", machine::vanish);
+                    return null;
+                });
+            } catch (IllegalStateException isDown) {
+                turnAway(AcceptPolicy.IGNORE, false);
+                throw isDown;
+            }
+        }
     }
 
     private void end(String verb, Runnable how) {

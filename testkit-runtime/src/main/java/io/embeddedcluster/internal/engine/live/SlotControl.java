@@ -59,6 +59,11 @@ public class SlotControl implements NodeControl {
     }
 
     @Override
+    public final void vanish() {
+        slot.vanish();
+    }
+
+    @Override
     public final void shutdown() {
         slot.shutdown();
     }

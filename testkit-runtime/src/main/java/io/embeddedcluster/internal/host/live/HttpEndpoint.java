@@ -1,25 +1,43 @@
 package io.embeddedcluster.internal.host.live;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * An HTTP server on a port of the loopback address, which answers with JSON.
  *
- * <p>Threading: one daemon thread serves the requests one after the other.
+ * <p>Threading: each request is read on a daemon thread of its own. The handler answers the requests one after the other.
  */
 public final class HttpEndpoint implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A client that has not sent its whole request after this time loses its connection. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A further request loses its connection. */
+    private static final int MAX_OPEN_REQUESTS = 256;
+
+    private static final int MAX_BODY_BYTES = 1 << 20;
     private static final int NO_BODY = -1;
     private static final int UNAUTHORIZED = 401;
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
@@ -49,8 +67,19 @@ public final class HttpEndpoint implements AutoCloseable {
 
     private final HttpServer server;
 
-    private HttpEndpoint(HttpServer server) {
+    private final Handler handler;
+    private final ExecutorService readers = new ThreadPoolExecutor(
+            0,
+            MAX_OPEN_REQUESTS,
+            REQUEST_TIMEOUT.toSeconds(),
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            HttpEndpoint::daemon);
+    private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor(HttpEndpoint::daemon);
+
+    private HttpEndpoint(HttpServer server, Handler handler) {
         this.server = server;
+        this.handler = handler;
     }
 
     /**
@@ -61,9 +90,11 @@ public final class HttpEndpoint implements AutoCloseable {
     public static HttpEndpoint open(Handler handler) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), 0), 0);
-            server.createContext("/", exchange -> answer(exchange, handler));
+            HttpEndpoint endpoint = new HttpEndpoint(server, handler);
+            server.createContext("/", endpoint::serve);
+            server.setExecutor(endpoint::read);
             startOnDaemon(server);
-            return new HttpEndpoint(server);
+            return endpoint;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -72,30 +103,52 @@ public final class HttpEndpoint implements AutoCloseable {
     /** The server's thread inherits the daemon status of the thread that starts it. */
     private static void startOnDaemon(HttpServer server) {
         CountDownLatch started = new CountDownLatch(1);
-        Thread starter = new Thread(
-                () -> {
+        daemon(() -> {
                     server.start();
                     started.countDown();
-                },
-                "embedded-cluster-http");
-        starter.setDaemon(true);
-        starter.start();
+                })
+                .start();
         if (!UninterruptibleWait.on(started, START_TIMEOUT)) {
             throw new IllegalStateException("the HTTP server did not start within " + START_TIMEOUT);
         }
     }
 
-    private static void answer(HttpExchange exchange, Handler handler) throws IOException {
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "embedded-cluster-http");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** The interrupt at the deadline closes the connection. */
+    private void read(Runnable request) {
+        Future<?> reading = readers.submit(request);
+        Future<?> unused =
+                deadlines.schedule(() -> reading.cancel(true), REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private Response answer(HttpExchange exchange) throws IOException {
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) {
+            return new Response(
+                    HttpURLConnection.HTTP_ENTITY_TOO_LARGE,
+                    Optional.of(
+                            "{\"error\":\"the body is too long (expected: at most " + MAX_BODY_BYTES + " bytes)\"}"));
+        }
+        Headers headers = exchange.getRequestHeaders();
+        Request request = new Request(
+                exchange.getRequestMethod(),
+                exchange.getRequestURI().getPath(),
+                Objects.requireNonNullElse(headers.getFirst("User-Agent"), ""),
+                Objects.requireNonNullElse(headers.getFirst("Authorization"), ""),
+                new String(body, StandardCharsets.UTF_8));
+        synchronized (this) {
+            return handler.answer(request);
+        }
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String userAgent = exchange.getRequestHeaders().getFirst("User-Agent");
-            String authorization = exchange.getRequestHeaders().getFirst("Authorization");
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            Response response = handler.answer(new Request(
-                    exchange.getRequestMethod(),
-                    exchange.getRequestURI().getPath(),
-                    userAgent == null ? "" : userAgent,
-                    authorization == null ? "" : authorization,
-                    body));
+            Response response = answer(exchange);
             if (response.status() == UNAUTHORIZED) { // RFC 9110, section 15.5.2
                 exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"embedded-cluster\"");
             }
@@ -118,5 +171,7 @@ public final class HttpEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        readers.shutdownNow();
+        deadlines.shutdownNow();
     }
 }

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Machine;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.journal.NodeJournal;
 import java.time.Duration;
@@ -216,6 +217,10 @@ final class LiveHost implements Host, Machine.Run {
         }
     }
 
+    LiveMachine machine() {
+        return machine;
+    }
+
     boolean isPaused() {
         return isPaused;
     }
@@ -225,11 +230,11 @@ final class LiveHost implements Host, Machine.Run {
     }
 
     @Override
-    public void end(boolean reset) {
+    public void end(RunEnd how) {
         over = true;
         waiting.clear();
         timers.end();
-        network.end(reset);
+        network.end(how);
         endActions.forEach(Runnable::run);
     }
 }

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.LinkLoop;
 import io.embeddedcluster.internal.host.Machine;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.host.RunEnd;
 import io.netty.channel.EventLoop;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -12,8 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The live machine of one node. It also keeps the node's ports and event loop.
@@ -29,6 +32,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
 
     private final Sockets sockets = new Sockets();
     private volatile boolean closed;
+    private @Nullable Silence silence;
     private final Map<PortReservation, TlsPolicy> tls = new ConcurrentHashMap<>();
     /** The last one is the certificate that clients see. */
     private final List<ServerCertificate> certificates = new CopyOnWriteArrayList<>();
@@ -128,7 +132,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         try {
             run.network().clientPort().open();
         } catch (UncheckedIOException e) {
-            end(true);
+            end(RunEnd.POWER_LOSS);
             throw e;
         }
         run.dispatch(task);
@@ -178,6 +182,28 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         });
     }
 
+    /** Cuts the power, and tells no peer. The ports must ignore clients already. They stay open until {@link #endSilence}. */
+    public void vanish() {
+        silence = new Silence(Objects.requireNonNull(host()).network().clientPort());
+        powerLoss();
+    }
+
+    /** Lets a machine that has vanished answer again, and treat new connections as before. Does nothing for another machine. */
+    public void endSilence() {
+        Silence ending = silence;
+        silence = null;
+        if (ending != null) {
+            faults.remove(AcceptPolicy.IGNORE);
+            ending.end();
+        }
+    }
+
+    /** {@return null unless the machine has vanished} */
+    @Nullable
+    Silence silence() {
+        return silence;
+    }
+
     /** Runs the callback when the operating system has also closed the sockets that the JVM has closed. Then the port is free. */
     public void afterClosing(Runnable closed) {
         cluster.loops().afterClosing(loop, () -> !isRunning() && isListenedOn(), closed);
@@ -195,7 +221,8 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
     /** Ends the run and closes all sockets, even if they still have data to send. */
     void close(Runnable whenClosed) {
         closed = true;
-        end(true);
+        endSilence();
+        end(RunEnd.POWER_LOSS);
         sockets.closeAll(() -> afterClosing(whenClosed));
     }
 

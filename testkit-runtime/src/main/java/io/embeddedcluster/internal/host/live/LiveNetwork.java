@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.Packet;
+import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import java.nio.ByteBuffer;
@@ -153,14 +154,15 @@ final class LiveNetwork implements Network {
         return broken.size();
     }
 
-    void end(boolean reset) {
-        clientPort.close();
+    void end(RunEnd how) {
+        if (machine.silence() == null) {
+            clientPort.close();
+        }
+        if (how == RunEnd.POWER_LOSS) {
+            fabric().dropHeldDataOf(machine.name());
+        }
         for (LiveStream stream : new ArrayList<>(streams)) {
-            if (reset) {
-                stream.reset();
-            } else {
-                stream.close();
-            }
+            stream.end(how);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.Link;
+import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 
@@ -15,6 +16,9 @@ interface LiveStream extends Stream {
 
     /** Resets the connection because of a fault. Both ends are notified. */
     void breakOff();
+
+    /** Ends the stream together with the run of its node. */
+    void end(RunEnd how);
 
     /** Continues after a pause of the node. Reads only if the node itself has not stopped reading. */
     void restoreReading();

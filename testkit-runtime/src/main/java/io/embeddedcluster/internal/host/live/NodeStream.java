@@ -27,7 +27,12 @@ final class NodeStream extends PairedStream<LiveHost> implements LiveStream {
 
     @Override
     protected void transmit(Packet packet) {
-        outgoing.owner().execute(() -> outgoing.carry(packet));
+        Silence silence = machine.silence();
+        if (silence == null) {
+            outgoing.owner().execute(() -> outgoing.carry(packet));
+        } else {
+            silence.whenOver(() -> transmit(packet));
+        }
     }
 
     @Override

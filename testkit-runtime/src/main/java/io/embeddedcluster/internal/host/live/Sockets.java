@@ -4,7 +4,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.nio.AbstractNioChannel;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +55,30 @@ final class Sockets {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
+    /** {@return whether the operating system has data for a socket that is about to be closed} Java would send FIN in spite of such data. */
+    static boolean hasUnreadData(Channel channel) {
+        try {
+            SocketChannel socket = (SocketChannel) ((AbstractNioChannel.NioUnsafe) channel.unsafe()).ch();
+            return socket.isConnected() && socket.read(ByteBuffer.allocate(1)) > 0;
+        } catch (IOException peerHasLeft) {
+            return false;
+        }
+    }
+
+    /** Does the same as the operating system of a killed process, which sends no closing message of TLS. */
+    static void closeWithoutGoodbye(Channel channel) {
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> closeBelowTls(channel));
+    }
+
+    private static void closeBelowTls(Channel channel) {
+        ChannelHandlerContext tls = channel.pipeline().context(TlsDetector.HANDLER);
+        if (tls == null) {
+            channel.close();
+        } else {
+            tls.close();
+        }
+    }
+
     /** Resets a connection, so that the other end is notified at once. */
     static void reset(Channel channel) {
         try {
@@ -59,6 +88,6 @@ final class Sockets {
             // The client has already closed the connection, but the event for this has not arrived yet.
             assert !channel.isActive() : e;
         }
-        channel.close();
+        closeBelowTls(channel);
     }
 }

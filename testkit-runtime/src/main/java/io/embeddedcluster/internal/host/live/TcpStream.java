@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.Packet;
+import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -42,6 +43,9 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     private boolean reading = true;
     private boolean flushScheduled;
     private long backlogBytes;
+
+    /** How many pieces of data have reached the machine, and wait for a paused or slow node. */
+    private int unreadCount;
 
     private TcpStream(
             LiveHost host, Channel channel, String peer, Link incoming, Link outgoing, Consumer<TcpStream> whenOpen) {
@@ -227,7 +231,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     @Override
     public void close() {
         if (leave()) {
-            outgoing.carry(new Departure());
+            outgoing.carry(new Departure(Sockets::closeAfterFlush));
         }
     }
 
@@ -235,6 +239,24 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     public void reset() {
         if (leave()) {
             outgoing.carry(new Reset());
+        }
+    }
+
+    @Override
+    public void end(RunEnd how) {
+        Silence silence = host.machine().silence();
+        if (silence != null) {
+            leave();
+            ForgottenConnection.takeOver(channel, silence, () -> outgoing.carry(new Reset()));
+        } else if (how == RunEnd.SHUTDOWN) {
+            close();
+        } else if (how == RunEnd.POWER_LOSS) {
+            reset();
+        } else if (unreadCount > 0 || Sockets.hasUnreadData(channel)) {
+            channel.flush();
+            reset();
+        } else if (leave()) {
+            outgoing.carry(new Departure(Sockets::closeWithoutGoodbye));
         }
     }
 
@@ -359,8 +381,17 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         private final ByteBuffer bytes;
 
         ArrivingBytes(ByteBuffer bytes) {
-            super(() -> handler().onBytes(bytes));
+            super(() -> {
+                unreadCount--;
+                handler().onBytes(bytes);
+            });
             this.bytes = bytes;
+        }
+
+        @Override
+        public void deliver() {
+            unreadCount++;
+            super.deliver();
         }
 
         @Override
@@ -430,9 +461,15 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     /** The end of the connection, on its way to the client after all data. */
     private final class Departure extends Piece {
 
+        private final Consumer<Channel> closing;
+
+        Departure(Consumer<Channel> closing) {
+            this.closing = closing;
+        }
+
         @Override
         public void deliver() {
-            Sockets.closeAfterFlush(channel);
+            closing.accept(channel);
         }
 
         @Override

@@ -1,12 +1,13 @@
 package io.embeddedcluster.internal.junit.cluster;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.ClusterHandle;
 import java.util.List;
 
 /**
- * Removes the faults that tests leave in force on their cluster. Faults from before the first test, for example from a {@code @BeforeAll}
- * method, stay. If several tests run on the cluster at the same time, it is not known which test injected a fault. Then the faults stay
+ * Removes the faults that tests leave in force on their cluster, and brings back the nodes that they have stopped or paused. Faults from before
+ * the first test, for example from a {@code @BeforeAll} method, stay. If several tests run on the cluster at the same time, it is not known which test injected a fault. Then the faults stay
  * until the last of these tests has ended.
  *
  * <p>Threading: any thread.
@@ -14,26 +15,51 @@ import java.util.List;
 public final class FaultCleanup {
 
     private final ClusterHandle cluster;
+    private final NodeRecovery recovery;
     private int runningTests;
+    private boolean followsOtherTest;
     private List<Fault> older = List.of();
+    private List<? extends ClusterNode> absentBefore = List.of();
 
-    FaultCleanup(ClusterHandle cluster) {
+    FaultCleanup(ClusterHandle cluster, NodeRecovery recovery) {
         this.cluster = cluster;
+        this.recovery = recovery;
     }
 
     /** Counts one more test that uses the cluster. */
     public synchronized void testBegins() {
         if (runningTests++ == 0) {
+            recovery.bringBack();
+            if (followsOtherTest) {
+                cluster.forgetEarlierTests();
+            }
             older = cluster.faults().active();
+            absentBefore = absent();
         }
     }
 
-    /** Counts one test less. After the last test, removes the faults that the tests have left. */
-    public synchronized void testEnds() {
+    /**
+     * Counts one test less. After the last test, removes the faults that the tests have left.
+     *
+     * @param keepsNodes whether the next test expects the nodes as this test leaves them
+     */
+    public synchronized void testEnds(boolean keepsNodes) {
         if (--runningTests == 0) {
             cluster.faults().active().stream()
                     .filter(fault -> !older.contains(fault))
                     .forEach(Fault::close);
+            followsOtherTest = !keepsNodes;
+            if (!keepsNodes) {
+                recovery.bringBackLater(absent().stream()
+                        .filter(node -> !absentBefore.contains(node))
+                        .toList());
+            }
         }
+    }
+
+    private List<? extends ClusterNode> absent() {
+        return cluster.nodes().stream()
+                .filter(node -> !node.isRunning() || node.isPaused())
+                .toList();
     }
 }

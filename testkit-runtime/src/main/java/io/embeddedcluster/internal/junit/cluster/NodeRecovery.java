@@ -3,16 +3,22 @@ package io.embeddedcluster.internal.junit.cluster;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.ClusterHandle;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Repairs a cluster that several test classes use: the next class finds all nodes running, and no fault in force. If several classes use
+ * Repairs a cluster that several tests use. The next test finds the nodes running that a test has stopped. The next class finds all nodes running, and no fault in force. If several classes use
  * the cluster at the same time, one of them may need a node to be down. Then the repair waits until the last of these classes has ended.
  *
  * <p>Threading: any thread.
  */
 public final class NodeRecovery {
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(NodeRecovery.class);
+
     private final ClusterHandle cluster;
+    private List<? extends ClusterNode> awaited = List.of();
     private int runningClasses;
     private boolean isClosed;
 
@@ -32,6 +38,24 @@ public final class NodeRecovery {
         }
     }
 
+    /** Remembers the nodes that a test has left down or paused. The last test of a cluster does not have to wait for them. */
+    synchronized void bringBackLater(List<? extends ClusterNode> nodes) {
+        awaited = nodes;
+    }
+
+    /** Starts and resumes the nodes that the previous test has left. That test may have destroyed data that the next test does not need, so a failure is only logged. */
+    public synchronized void bringBack() {
+        List<? extends ClusterNode> nodes = awaited;
+        awaited = List.of();
+        if (!nodes.isEmpty() && !isClosed) {
+            try {
+                revive(nodes);
+            } catch (RuntimeException e) {
+                LOGGER.warn("the previous test has stopped {}, and the cluster has not recovered", nodes, e);
+            }
+        }
+    }
+
     synchronized void clusterEnds() {
         isClosed = true;
     }
@@ -47,8 +71,15 @@ public final class NodeRecovery {
             return;
         }
         cluster.faults().active().forEach(Fault::close);
-        cluster.nodes().stream().filter(ClusterNode::isPaused).forEach(ClusterNode::resume);
-        cluster.restart(
-                cluster.nodes().stream().filter(node -> !node.isRunning()).toList());
+        awaited = List.of();
+        revive(cluster.nodes());
+    }
+
+    private void revive(List<? extends ClusterNode> nodes) {
+        List<? extends ClusterNode> absent = nodes.stream()
+                .filter(node -> node.isPaused() || !node.isRunning())
+                .toList();
+        absent.stream().filter(ClusterNode::isPaused).forEach(ClusterNode::resume);
+        cluster.restart(absent);
     }
 }

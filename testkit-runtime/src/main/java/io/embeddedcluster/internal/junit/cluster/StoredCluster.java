@@ -24,7 +24,8 @@ public record StoredCluster<C extends ClusterHandle>(C cluster, FaultCleanup fau
 
     /** {@return a running cluster, ready for its tests} */
     public static <C extends ClusterHandle> StoredCluster<C> of(C cluster) {
-        return new StoredCluster<>(cluster, new FaultCleanup(cluster), new NodeRecovery(cluster));
+        NodeRecovery nodes = new NodeRecovery(cluster);
+        return new StoredCluster<>(cluster, new FaultCleanup(cluster, nodes), nodes);
     }
 
     @Override

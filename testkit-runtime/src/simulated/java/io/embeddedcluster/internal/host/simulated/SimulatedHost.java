@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Machine;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.journal.NodeJournal;
 import java.util.ArrayDeque;
@@ -157,10 +158,10 @@ final class SimulatedHost implements Host, Machine.Run {
     }
 
     @Override
-    public void end(boolean reset) {
+    public void end(RunEnd how) {
         isOver = true;
         kept = null;
-        network.end(reset);
+        network.end(how);
         endActions.forEach(Runnable::run);
     }
 }

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.Packet;
+import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import java.nio.ByteBuffer;
@@ -118,14 +119,8 @@ final class SimulatedNetwork implements Network {
         streams.remove(stream);
     }
 
-    void end(boolean reset) {
-        for (SimulatedStream stream : List.copyOf(streams)) {
-            if (reset) {
-                stream.reset();
-            } else {
-                stream.close();
-            }
-        }
+    void end(RunEnd how) {
+        List.copyOf(streams).forEach(stream -> stream.end(how));
     }
 
     private void receive(NodeName sender, ByteBuffer message) {

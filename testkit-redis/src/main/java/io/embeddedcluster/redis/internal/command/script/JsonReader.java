@@ -16,7 +16,7 @@ final class JsonReader {
 
     private static final Map<String, Object> WORDS = Map.of("true", true, "false", false, "null", JsonLibrary.NULL);
 
-    /** observed: 7.0.15 reads numbers with the function of C, which knows more forms than JSON. */
+    /** observed: 7.2 reads numbers with the function of C, which knows more forms than JSON. */
     private static final Pattern NUMBER =
             Pattern.compile("[+-]?(0[xX]\\p{XDigit}+|\\d+(\\.\\d*)?([eE][+-]?\\d+)?|(?i:infinity|inf|nan))");
 

@@ -189,8 +189,9 @@ final class LuaState implements AutoCloseable {
     private int run(LuaFunction function) {
         try {
             Object[] values = new Object[lua.getTop()];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = value(i + 1);
+            // The arguments can fill the stack, so each argument leaves it at once.
+            for (int i = values.length - 1; i >= 0; i--) {
+                values[i] = pop();
             }
             Object[] results = function.run(new Arguments(this, values));
             if (results.length > MOST_RESULTS) {

@@ -12,6 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -34,6 +35,11 @@ final class RedisLibrary {
     private ClientState client = new ClientState(0, "");
 
     private Set<Bytes> declaredKeys = Set.of();
+
+    /** The first key that the script has declared or used. */
+    private Optional<Bytes> firstKey = Optional.empty();
+
+    private boolean mayCrossSlots;
     private boolean isReadOnly;
     private boolean hasWritten;
 
@@ -93,11 +99,13 @@ final class RedisLibrary {
     }
 
     /** Begins a script. */
-    void begin(ClientState caller, List<Bytes> keys, boolean readsOnly) {
+    void begin(Script script, ClientState caller, List<Bytes> keys, boolean readsOnly) {
         client = new ClientState(caller.id(), caller.address());
         client.selectDatabase(caller.database());
         client.setReadOnly(caller.isReadOnly());
         declaredKeys = Set.copyOf(keys);
+        mayCrossSlots = script.mayCrossSlots();
+        firstKey = keys.stream().findFirst();
         isReadOnly = readsOnly;
         hasWritten = false;
     }
@@ -144,8 +152,7 @@ final class RedisLibrary {
         if (!spec.accepts(request.size())) {
             throw new CommandException("ERR Wrong number of args calling Redis command from script");
         }
-        // Since 7.2, commands that can wait are allowed. They do not wait.
-        if (spec.flags().contains("noscript") && !spec.flags().contains("blocking")) {
+        if (spec.flags().contains("noscript")) {
             throw new CommandException("ERR This Redis command is not allowed from script");
         }
         if (isReadOnly && (spec.isWrite() || REPLICATED.contains(spec.name()))) {
@@ -155,8 +162,13 @@ final class RedisLibrary {
             server.requireWritable();
             hasWritten = true;
         }
-        if (!declaredKeys.containsAll(command.keys().apply(request))) {
+        List<Bytes> keys = command.keys().apply(request);
+        if (!declaredKeys.containsAll(keys)) {
             server.requireLocal(client, request);
+            firstKey = firstKey.or(() -> keys.stream().findFirst());
+            if (!mayCrossSlots) {
+                server.requireOneSlot(firstKey.orElseThrow(), keys);
+            }
         }
         if (STREAM_READERS.contains(spec.name()) && hasBlockOption(request)) {
             throw new CommandException("ERR " + spec.name() + " command is not allowed with BLOCK option from scripts");
@@ -218,7 +230,7 @@ final class RedisLibrary {
 
     private static Object[] setReplication(Arguments call) {
         if (call.count() != 1) {
-            throw failure("redis.set_repl() requires two arguments.");
+            throw failure("redis.set_repl() requires one argument.");
         }
         double targets = Values.number(call.get(1)).orElse(0);
         if (targets < 0 || targets > REPLICATE_ALL) {

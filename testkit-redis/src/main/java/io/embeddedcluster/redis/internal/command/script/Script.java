@@ -18,9 +18,9 @@ record Script(String digest, int program, Optional<Set<String>> flags) {
 
     static final String NO_WRITES = "no-writes";
     static final String NO_CLUSTER = "no-cluster";
+    private static final String CROSS_SLOT = "allow-cross-slot-keys";
 
-    private static final Set<String> FLAGS =
-            Set.of(NO_WRITES, "allow-oom", "allow-stale", NO_CLUSTER, "allow-cross-slot-keys");
+    private static final Set<String> FLAGS = Set.of(NO_WRITES, "allow-oom", "allow-stale", NO_CLUSTER, CROSS_SLOT);
 
     /**
      * Reads a script.
@@ -66,6 +66,11 @@ record Script(String digest, int program, Optional<Set<String>> flags) {
             }
         }
         return flags;
+    }
+
+    /** {@return whether the script may use keys of several slots of its node, as all scripts without flags may} */
+    boolean mayCrossSlots() {
+        return flags.isEmpty() || hasFlag(CROSS_SLOT);
     }
 
     boolean hasFlag(String flag) {

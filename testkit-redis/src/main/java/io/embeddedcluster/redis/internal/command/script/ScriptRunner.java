@@ -53,7 +53,7 @@ final class ScriptRunner implements AutoCloseable {
         startMillis = millis.getAsLong();
         isLate = false;
         isRunning = true;
-        library.begin(client, keys, isReadOnly);
+        library.begin(script, client, keys, isReadOnly);
         Object[] results;
         try {
             results = lua.run(script.program(), LuaValues.table(keys), LuaValues.table(arguments));

@@ -23,6 +23,13 @@ public interface ScriptServer {
      */
     void requireLocal(ClientState client, List<Bytes> request);
 
+    /**
+     * Checks whether these keys are in one slot, if the server belongs to a cluster.
+     *
+     * @throws CommandException if not
+     */
+    void requireOneSlot(Bytes key, List<Bytes> others);
+
     /** Runs one command of a script, and returns errors as replies. */
     Reply run(ClientState client, List<Bytes> request);
 }

@@ -50,7 +50,7 @@ final class StructLibrary {
 
     private static double number(Arguments call, int index) {
         if (index > call.count()) {
-            // observed: 7.0.15 puts a mark behind the arguments, so the message does not say "no value".
+            // observed: 7.2 puts a mark behind the arguments, so the message does not say "no value".
             throw call.wrong(index, "number expected, got nil");
         }
         return call.number(index);

@@ -88,15 +88,9 @@ final class StreamReadCommands {
         if (options.timeout().isEmpty()) {
             return Reply.NULL_ARRAY;
         }
-        return call.waitFor(options.keys(), options.timeout().get(), Reply.NULL_ARRAY, changed -> {
-            try {
-                List<Reply> later = attempt.get();
-                return later.isEmpty() ? Optional.empty() : Optional.of(new Reply.ByKey(later));
-            } catch (CommandException refusal) {
-                // A group is gone with its stream, so its client does not wait on if the key gets a value of another
-                // type.
-                return Optional.of(refusal.reply());
-            }
+        return call.waitFor(options.keys(), options.timeout().get(), changed -> {
+            List<Reply> later = attempt.get();
+            return later.isEmpty() ? Optional.empty() : Optional.of(new Reply.ByKey(later));
         });
     }
 

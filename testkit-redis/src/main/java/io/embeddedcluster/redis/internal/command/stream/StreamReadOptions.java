@@ -3,7 +3,6 @@ package io.embeddedcluster.redis.internal.command.stream;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +47,7 @@ record StreamReadOptions(
         while (at < call.count()) {
             int values = call.count() - at - 1;
             if (values > 0 && call.isWord(at, "block")) {
-                timeout = Optional.of(timeout(call, at + 1));
+                timeout = Optional.of(call.timeoutMillis(at + 1));
                 at += 2;
             } else if (values > 0 && call.isWord(at, "count")) {
                 long count = call.whole(at + 1);
@@ -83,18 +82,6 @@ record StreamReadOptions(
         }
         return new StreamReadOptions(
                 timeout, limit, reader, isAcknowledged, streams.subList(0, half), streams.subList(half, 2 * half));
-    }
-
-    private static Duration timeout(Call call, int index) {
-        long millis = Numbers.whole(call.argument(index))
-                .orElseThrow(() -> new CommandException("ERR timeout is not an integer or out of range"));
-        if (millis < 0) {
-            throw new CommandException("ERR timeout is negative");
-        }
-        if (millis > Long.MAX_VALUE - call.nowMillis()) {
-            throw new CommandException("ERR timeout is out of range");
-        }
-        return Duration.ofMillis(millis);
     }
 
     private static void requireGroup(boolean isGroup, String option) {

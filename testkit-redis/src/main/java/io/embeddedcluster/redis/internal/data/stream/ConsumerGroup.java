@@ -145,8 +145,10 @@ public final class ConsumerGroup {
 
     /** {@return how many entries this group has not received yet; empty if this is unknown} */
     public OptionalLong lag() {
-        if (stream.addedCount() == 0) {
-            return OptionalLong.of(0);
+        boolean isBeforeAll = lastId.compareTo(stream.firstId()) < 0
+                && stream.highestDeletedId().compareTo(stream.firstId()) < 0;
+        if (stream.length() == 0 || isBeforeAll) {
+            return OptionalLong.of(stream.length());
         }
         OptionalLong read = readCount.isPresent() && !stream.hasGapAfter(lastId) ? readCount : stream.countUpTo(lastId);
         return read.isPresent() ? OptionalLong.of(stream.addedCount() - read.getAsLong()) : read;

@@ -52,7 +52,7 @@ end
 
 local function caught(isDone, ...)
     local failure = ...
-    -- observed: 7.0.15 returns the message of an error of a command, not its table.
+    -- observed: 7.2 returns the message of an error of a command, not its table.
     if not isDone and type(failure) == "table" and type(rawget(failure, "err")) == "string" then
         return false, failure.err
     end
@@ -95,7 +95,7 @@ local function prepare(libraries, isLate, enclose)
     globals.rawset = enclose(guard("rawset", rawset, true))
     globals.setmetatable = enclose(guard("setmetatable", setmetatable, true))
     globals.pcall = function(...)
-        -- observed: without an argument, 7.0.15 tries to call true.
+        -- observed: without an argument, 7.2 tries to call true.
         if select("#", ...) == 0 then
             return caught(pcall(true))
         end

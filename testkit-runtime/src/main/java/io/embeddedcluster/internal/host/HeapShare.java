@@ -1,0 +1,15 @@
+package io.embeddedcluster.internal.host;
+
+/** Limits the bytes that one client can make a node keep. The nodes share their heap with the test, so a request must not fill it. */
+public final class HeapShare {
+
+    /** A node copies a request a few times: while it arrives, for its replicas, and for the disk. */
+    private static final long SHARE_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    private HeapShare() {}
+
+    /** {@return the limit of a real server, or an eighth of the heap if this is less} */
+    public static int limit(int realBytes) {
+        return (int) Math.min(realBytes, SHARE_BYTES);
+    }
+}
