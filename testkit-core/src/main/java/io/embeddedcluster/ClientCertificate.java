@@ -24,4 +24,11 @@ public record ClientCertificate(String path, String password, String type, Strin
         return Collections.unmodifiableMap(
                 new UserCertificate(path, password, type, pemPath, keyPemPath).clientSettings());
     }
+
+    /** Leaves out the password. */
+    @Override
+    public String toString() {
+        return "ClientCertificate[path=" + path + ", type=" + type + ", pemPath=" + pemPath + ", keyPemPath="
+                + keyPemPath + "]";
+    }
 }

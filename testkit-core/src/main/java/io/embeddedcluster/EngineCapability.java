@@ -64,7 +64,15 @@ public enum EngineCapability {
     /** The engine records what clients ask and are answered, and checks the effects of applications. */
     HISTORY,
     /** The engine makes its brokers break a promise of Kafka on purpose. */
-    PLANTED_BUGS;
+    PLANTED_BUGS,
+    /** The engine makes brokers with TLS, with users who log in by PLAIN or SCRAM, and with ACLs. */
+    SECURITY,
+    /** The engine makes brokers that ask their clients for TLS certificates. */
+    CLIENT_CERTIFICATES,
+    /** The engine makes brokers that accept OAUTHBEARER, and issues the tokens. */
+    TOKENS,
+    /** The engine gives brokers several listeners. */
+    EXTRA_LISTENERS;
 
     boolean isAmong(Collection<Capability> capabilities) {
         return capabilities.stream().anyMatch(capability -> capability.name().equals(name()));

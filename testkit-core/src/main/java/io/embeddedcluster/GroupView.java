@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param protocol {@code classic}, or {@code consumer} if the coordinator assigns the partitions (KIP-848)
  * @param state as Kafka's tools show it: {@code Empty} or {@code Stable}; during a rebalance {@code PreparingRebalance} and {@code
  *     CompletingRebalance} in the classic protocol, {@code Assigning} and {@code Reconciling} in the consumer protocol
- * @param epoch the generation or group epoch, which rises with each rebalance
+ * @param epoch the generation or group epoch, which rises with each rebalance; 0 for a classic group on the engine {@code
+ *     existing}
  * @param members the members, in the order in which they joined
  * @param partitions all partitions that a member reads or that have a committed offset
  */

@@ -355,8 +355,8 @@ class AclTest {
                 Cluster.builder().brokers(2).brokerConfig("broker-2.authorizer.class.name", AUTHORIZER),
                 "the same value for all brokers");
         assertRefused(
-                Cluster.builder().engine("kafka").brokerConfig("authorizer.class.name", AUTHORIZER),
-                "only the engine embedded checks the rights");
+                Cluster.builder().engine("existing").brokerConfig("authorizer.class.name", AUTHORIZER),
+                "needs the capability SECURITY");
     }
 
     private static void assertRefused(ClusterBuilder builder, String message) {

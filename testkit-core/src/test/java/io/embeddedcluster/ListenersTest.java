@@ -384,7 +384,7 @@ class ListenersTest {
                         Cluster.builder().extraListeners(SSL).brokers(0),
                         "brokers: 0, but extraListeners: [SSL] (expected: at least 1 broker",
                         Cluster.builder().extraListeners(SSL).engine("kafka"),
-                        "extraListeners: [SSL] (expected: none, because only the engine embedded",
+                        "security: PLAINTEXT, SSL with these users and configs needs the capability EXTRA_LISTENERS",
                         Cluster.builder().extraListeners(SSL).brokerPortBase(65_000),
                         "brokerPortBase: 65000 gives the listener SSL the port base 65100 (expected: at most 65000",
                         Cluster.builder()

@@ -186,7 +186,9 @@ class ReassignmentTest {
         cluster.broker(4).kill();
         cluster.await()
                 .until("broker-4 is known to be down", () -> !cluster.znodes().contains("/brokers/ids/4"));
-        assertThatThrownBy(() -> move(partition, 1, 4)).hasCauseInstanceOf(InvalidReplicaAssignmentException.class);
+        move(partition, 1, 4); // a stopped broker gets its replica when it starts
+        cluster.broker(4).start();
+        awaitReplicas(partition, 1, 4);
     }
 
     private static TopicPartition create(String topic, Integer... replicas) throws Exception {

@@ -24,7 +24,7 @@ final class JournalKinds {
             raft-snapshot-taken replicas-changed request-refused reset response-too-long resume sasl-failed
             scheduled-fault
             session-disconnect session-expire session-expired session-move shutdown shutdown-interrupted
-            shutdown-timed-out start start-failed stopped tls-refused topic-created topic-deleted topic-not-created
+            shutdown-timed-out start start-failed stopped tls-refused topic-created topic-deleted topic-not-created transaction-aborted
             token-not-issued token-refused
             user-added user-credential-changed
             user-password-changed user-removed vanish weak-producer wipe zk-connection-lost zk-session-expired

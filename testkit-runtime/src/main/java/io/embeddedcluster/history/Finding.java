@@ -11,8 +11,9 @@ import java.util.List;
  * @param subject the partition or the group, as in {@link Operation#subject}; empty if the finding is about the whole history
  * @param client the client that was affected; empty if it is unknown
  * @param beginMicros when the first operation of the story began, as in {@link Operation#beginMicros}
- * @param endMicros when the last operation of the story ended
- * @param causes the few events of the journal that may explain it, oldest first: faults, elections, truncations and rebalances
+ * @param endMicros when the story ended: with its last operation, or with the election or the abort that decided it
+ * @param causes the last few entries of the journal about its nodes, clients, partition or group, oldest first: faults, elections,
+ *     truncations, rebalances and aborts that happened or were in force during the story
  */
 public record Finding(
         String name,

@@ -24,7 +24,7 @@ public interface History {
     /**
      * Returns all operations, sorted by their beginning. An operation that has no answer yet has the outcome {@link Outcome#INFO}.
      *
-     * @throws IllegalStateException if a part of the history is lost, because its file could not be written or read
+     * @throws IllegalStateException if the operations do not fit into the heap, or if their file could not be written or read
      */
     List<Operation> operations();
 

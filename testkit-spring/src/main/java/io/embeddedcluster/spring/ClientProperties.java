@@ -1,7 +1,7 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.handle.KafkaHandle;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -14,21 +14,23 @@ final class ClientProperties extends EnumerablePropertySource<Supplier<KafkaHand
 
     private static final String PREFIX = "spring.kafka.properties.";
 
-    private final String[] names;
+    private final ApplicationLogin login;
+    private final List<String> names;
 
-    ClientProperties(ClientAccess access, Supplier<KafkaHandle> kafka) {
+    ClientProperties(ApplicationLogin login, Supplier<KafkaHandle> kafka) {
         super(ClusterBeans.NAME_PREFIX + "clientProperties", kafka);
-        names = access.settingNames().stream().map(PREFIX::concat).toArray(String[]::new);
+        this.login = login;
+        names = login.access().settingNames().stream().map(PREFIX::concat).toList();
     }
 
     @Override
     public String[] getPropertyNames() {
-        return names.clone();
+        return names.toArray(String[]::new);
     }
 
     @Override
     public @Nullable Object getProperty(String name) {
-        return containsProperty(name)
+        return names.contains(name) && login.replaces(name.substring(PREFIX.length()), login.isKept(login::own))
                 ? getSource().get().cluster().clientProperties().getProperty(name.substring(PREFIX.length()))
                 : null;
     }

@@ -20,8 +20,10 @@ enum KafkaSpringSystem implements SpringSystem<KafkaHandle> {
         ClusterPlan plan = ((KafkaClusterSpec) spec).plan();
         if (!plan.access().isOpen()) {
             ConfigurableEnvironment environment = context.getEnvironment();
-            environment.getPropertySources().addFirst(new ClientProperties(plan.access(), kafka));
-            environment.getPropertySources().addFirst(new SecuredConnection(plan.access(), environment, kafka));
+            ApplicationLogin login = new ApplicationLogin(environment, plan.access());
+            environment.getPropertySources().addFirst(new ClientProperties(login, kafka));
+            environment.getPropertySources().addFirst(new SecuredConnection(login, kafka));
+            context.getBeanFactory().addBeanPostProcessor(new ClientOverrides(login, kafka));
         } else if (plan.brokers() > 0) {
             KafkaConnection.type().ifPresent(type -> registerConnection(context, type, kafka));
         }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.Environment;
 
 /**
  * The properties from which Spring Boot makes its own {@code KafkaConnectionDetails}, for brokers with TLS or a login: the addresses, the
@@ -31,17 +30,20 @@ final class SecuredConnection extends EnumerablePropertySource<Supplier<KafkaHan
 
     private final Map<String, Supplier<String>> values = new LinkedHashMap<>();
 
-    SecuredConnection(ClientAccess access, Environment application, Supplier<KafkaHandle> kafka) {
+    SecuredConnection(ApplicationLogin login, Supplier<KafkaHandle> kafka) {
         super(ClusterBeans.NAME_PREFIX + "connection", kafka);
+        ClientAccess access = login.access();
         for (String client : CLIENTS) {
             if (!client.equals(ADMIN)) {
                 values.put(client + "bootstrap-servers", () -> cluster().bootstrapServers());
             }
-            values.put(client + "security.protocol", access::protocol);
-            if (access.needsTls() && application.containsProperty(client + "ssl.bundle")) {
+            if (!login.isAlwaysKept()) {
+                values.put(client + "security.protocol", access::protocol);
+            }
+            if (access.needsTls() && login.environment().containsProperty(client + "ssl.bundle")) {
                 values.put(client + "ssl.bundle", () -> BUNDLE);
                 addStore("truststore");
-                if (access.showsCertificates()) {
+                if (access.showsCertificates() && !login.isAlwaysKept()) {
                     addStore("keystore");
                 }
             }

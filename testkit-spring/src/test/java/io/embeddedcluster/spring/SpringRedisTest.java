@@ -88,7 +88,7 @@ class SpringRedisTest {
 
     @Nested
     @SpringBootTest(classes = Carts.class)
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "requirepass=secret")
     class OfOneServer {
 
         @Test

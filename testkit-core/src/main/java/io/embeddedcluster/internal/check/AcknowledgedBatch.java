@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.check;
 
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.promise.SeenOnWire;
 
 /**
  * A record batch that a broker has acknowledged with acks=all, so that it must not be lost.
@@ -13,6 +14,7 @@ import io.embeddedcluster.internal.host.NodeName;
  * @param baseOffset the offset of the first record
  * @param lastOffset the offset of the last record
  * @param producer identifies the batch; the producer id is -1 if the producer was not idempotent
+ * @param seen replaces the leader epoch if this is unknown
  */
 public record AcknowledgedBatch(
         String topic,
@@ -21,7 +23,13 @@ public record AcknowledgedBatch(
         int leaderEpoch,
         long baseOffset,
         long lastOffset,
-        ProducerSequence producer) {
+        ProducerSequence producer,
+        SeenOnWire seen) {
+
+    /** {@return the first leader epoch whose election can have removed the batch} */
+    int nextEpoch() {
+        return Math.max(leaderEpoch, seen.leastLeaderEpoch()) + 1;
+    }
 
     /** {@return whether the leader epoch is known; the responses of a real broker do not contain it} */
     boolean isEpochKnown() {

@@ -85,7 +85,8 @@ public final class AcknowledgementLedger implements PromiseObserver {
                 event.leaderEpoch(),
                 event.baseOffset(),
                 event.lastOffset(),
-                new ProducerSequence(event.producerId(), event.producerEpoch(), event.baseSequence()));
+                new ProducerSequence(event.producerId(), event.producerEpoch(), event.baseSequence()),
+                event.seen());
     }
 
     /**

@@ -61,7 +61,7 @@ public final class ClusterCheck {
                             .forEach((epoch, count) ->
                                     losses.add(count + " acknowledged batches of " + topic.name() + "-"
                                             + partition.partition()
-                                            + " were lost by the unclean election of leader epoch " + epoch
+                                            + " were lost by " + truth.uncleanElection(epoch)
                                             + ", which the topic allows"));
                 } else if (!isDeleted(topic)) {
                     throw new EngineException("cannot check " + topic.name() + "-" + partition.partition()

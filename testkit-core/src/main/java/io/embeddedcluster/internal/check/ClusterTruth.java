@@ -17,6 +17,11 @@ public interface ClusterTruth {
     /** {@return the batches that brokers have acknowledged} */
     AcknowledgementLedger ledger();
 
+    /** {@return how the result of a check names the election that began a leader epoch of the ledger} */
+    default String uncleanElection(int leaderEpoch) {
+        return "the unclean election of leader epoch " + leaderEpoch;
+    }
+
     /** {@return the newest metadata of the brokers that answer; empty if none does} */
     Optional<MetadataImage> image();
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.check;
 
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.promise.SeenOnWire;
 import java.util.zip.CRC32C;
 
 /**
@@ -11,11 +12,13 @@ import java.util.zip.CRC32C;
  * @param leaderEpoch the leader epoch in which the batch was appended
  * @param producer identifies the batch
  * @param digest a hash of all its bytes
+ * @param contents as in {@link SeenOnWire}
  */
-public record LoggedBatch(long baseOffset, long lastOffset, int leaderEpoch, ProducerSequence producer, long digest) {
+public record LoggedBatch(
+        long baseOffset, long lastOffset, int leaderEpoch, ProducerSequence producer, long digest, int contents) {
 
     /** {@return what a check needs to know of this batch} */
-    static LoggedBatch of(RecordBatch batch) {
+    static LoggedBatch of(RecordBatch batch, int contents) {
         CRC32C all = new CRC32C();
         all.update(batch.bytes().duplicate());
         // The checksum of a batch does not cover its base offset and leader epoch. The checksum of all bytes covers
@@ -26,11 +29,13 @@ public record LoggedBatch(long baseOffset, long lastOffset, int leaderEpoch, Pro
                 batch.lastOffset(),
                 batch.leaderEpoch(),
                 new ProducerSequence(batch.producerId(), batch.producerEpoch(), batch.baseSequence()),
-                digest);
+                digest,
+                contents);
     }
 
-    /** {@return this batch with another digest} */
-    LoggedBatch withDigest(long value) {
-        return new LoggedBatch(baseOffset, lastOffset, leaderEpoch, producer, value);
+    /** {@return whether this is the same batch, although compaction may have removed some records of either} */
+    boolean isSameApartFromRecords(LoggedBatch other) {
+        return equals(new LoggedBatch(
+                other.baseOffset, other.lastOffset, other.leaderEpoch, other.producer, digest, contents));
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.check;
 
 import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.internal.promise.SeenOnWire;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,8 +52,7 @@ public final class PartitionChecker {
 
         /** {@return the first unclean election after the acknowledgement, which explains the loss} */
         Optional<Integer> uncleanEpoch(PartitionTruth truth) {
-            return truth.uncleanEpochs().tailSet(promised.leaderEpoch() + 1).stream()
-                    .findFirst();
+            return truth.uncleanEpochs().tailSet(promised.nextEpoch()).stream().findFirst();
         }
     }
 
@@ -80,6 +80,14 @@ public final class PartitionChecker {
         }
         if (!isSame(promised, present)) {
             return Optional.of("was replaced by " + present);
+        }
+        int contents = promised.seen().contents();
+        if (contents != SeenOnWire.UNKNOWN
+                && present.contents() != SeenOnWire.UNKNOWN
+                && contents != present.contents()
+                && !truth.released().mayBeThinned(promised.lastOffset())) {
+            return Optional.of(
+                    "was replaced by other records at the same offsets, in leader epoch " + present.leaderEpoch());
         }
         return present.lastOffset() < leader.highWatermark()
                 ? Optional.empty()
@@ -148,7 +156,7 @@ public final class PartitionChecker {
             return released.mayBeGone(followers.lastOffset());
         }
         return released.mayBeThinned(followers.lastOffset())
-                ? followers.withDigest(leaders.digest()).equals(leaders)
+                ? followers.isSameApartFromRecords(leaders)
                 : followers.equals(leaders);
     }
 

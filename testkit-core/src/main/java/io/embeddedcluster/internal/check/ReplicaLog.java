@@ -1,6 +1,9 @@
 package io.embeddedcluster.internal.check;
 
+import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.promise.SeenOnWire;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * The log of one replica.
@@ -20,10 +23,18 @@ public record ReplicaLog(int broker, long highWatermark, List<LoggedBatch> batch
 
     /** {@return the log of a replica with this content} */
     public static ReplicaLog of(int broker, long highWatermark, LogContent content) {
+        return of(broker, highWatermark, content, batch -> SeenOnWire.UNKNOWN);
+    }
+
+    /** {@return the log of a replica, with a checksum of the contents of each batch} */
+    public static ReplicaLog of(
+            int broker, long highWatermark, LogContent content, ToIntFunction<RecordBatch> contents) {
         return new ReplicaLog(
                 broker,
                 highWatermark,
-                content.batches().stream().map(LoggedBatch::of).toList(),
+                content.batches().stream()
+                        .map(batch -> LoggedBatch.of(batch, contents.applyAsInt(batch)))
+                        .toList(),
                 content.damage());
     }
 }

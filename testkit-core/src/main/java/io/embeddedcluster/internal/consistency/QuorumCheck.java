@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.consistency;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
-import io.embeddedcluster.internal.history.NearbyEvents;
+import io.embeddedcluster.internal.history.CauseSearch;
 import io.embeddedcluster.internal.operation.Call;
 import io.embeddedcluster.internal.operation.KafkaOperation;
 import io.embeddedcluster.internal.operation.QuorumOperation;
@@ -26,15 +26,19 @@ public final class QuorumCheck {
 
     private static final int MAX_OF_A_KIND = 100;
     private static final long MICROS_PER_MILLI = 1_000;
-    private static final Set<String> CAUSES =
-            Set.of("raft-leader-elected", "raft-leader-lost-majority", "quorum-not-serving", "quorum-read-only");
+    private static final Set<String> CAUSES = Set.of(
+            "raft-leader-elected",
+            "raft-leader-lost-majority",
+            "quorum-not-serving",
+            "quorum-read-only",
+            "quorum-serving");
 
     private final List<QuorumOperation> operations;
-    private final NearbyEvents events;
+    private final CauseSearch causes;
 
     private QuorumCheck(List<QuorumOperation> operations, List<JournalEntry> journal) {
         this.operations = operations;
-        this.events = new NearbyEvents(journal, CAUSES);
+        this.causes = new CauseSearch(journal, CAUSES, Set.of("quorum-not-serving", "quorum-read-only"));
     }
 
     /**
@@ -135,7 +139,7 @@ public final class QuorumCheck {
                 last.call().client(),
                 first.beginMicros(),
                 endMicros,
-                events.around(endMicros));
+                causes.of(story, first.beginMicros(), endMicros));
     }
 
     private static String describe(QuorumOperation operation) {

@@ -81,18 +81,18 @@ final class ClassicGroupChecker {
 
     private static Story story(Left left, Assigned stayed, Assigned joined) {
         String group = left.member().group();
-        return new Story(
-                "group " + group + " rebalanced twice, and consumer "
-                        + stayed.call().client() + " had to join again each time: consumer "
-                        + left.call().client() + " left "
-                        + Story.at(left.call()) + ", and consumer "
-                        + joined.call().client() + " joined "
-                        + Story.at(joined.call())
-                        + "; without a group.instance.id, an instance that restarts is a new member",
-                group,
-                group,
-                stayed.call().client(),
-                left.call().beginMicros(),
-                joined.call().lastMicros());
+        return Story.of(
+                        group,
+                        left.call(),
+                        stayed.call(),
+                        "group " + group + " rebalanced twice, and consumer "
+                                + stayed.call().client() + " had to join again each time: consumer "
+                                + left.call().client() + " left "
+                                + Story.at(left.call()) + ", and consumer "
+                                + joined.call().client() + " joined "
+                                + Story.at(joined.call())
+                                + "; without a group.instance.id, an instance that restarts is a new member")
+                .with(List.of(joined.call()))
+                .inGroup(group);
     }
 }

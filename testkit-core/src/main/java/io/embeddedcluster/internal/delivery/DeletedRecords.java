@@ -33,13 +33,13 @@ final class DeletedRecords {
     private final Map<String, List<Deleted>> byName = new LinkedHashMap<>();
     private final List<String> gaps = new ArrayList<>();
 
-    DeletedRecords(Evidence evidence, Deliveries deliveries, EffectNames names) {
+    DeletedRecords(Evidence evidence, EffectNames names) {
         for (LeaderLog log : evidence.logs()) {
             if (log.isDeleted(0)) {
                 if (evidence.writes(log.partition()).stream().noneMatch(write -> write.offset() == 0)) {
                     gaps.add("deleted records of " + log.partition() + " were written before the history began");
                 }
-                deliveries.sends(log).stream()
+                evidence.sends(log).stream()
                         .filter(send -> send.stored().isEmpty())
                         .flatMap(send -> send.acknowledged().stream())
                         .filter(write -> write.offset() != Produced.NOT_APPENDED && log.isDeleted(write.offset()))
@@ -57,8 +57,7 @@ final class DeletedRecords {
         }
         BatchFate fate = fate(write, evidence);
         for (LogRecord record : records) {
-            Deleted deleted =
-                    new Deleted(write, fate, InputRecord.contentsOf(record), log.mayBeCompacted(write.offset()));
+            Deleted deleted = new Deleted(write, fate, record.checksum(), log.mayBeCompacted(write.offset()));
             names.of(write.partition(), write.batch().producer().id(), record)
                     .ifPresent(name -> byName.computeIfAbsent(name, first -> new ArrayList<>(1))
                             .add(deleted));

@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.operation.Assigned;
 import io.embeddedcluster.internal.operation.Committed;
+import io.embeddedcluster.internal.operation.Effect;
 import io.embeddedcluster.internal.operation.Heartbeat;
 import io.embeddedcluster.internal.operation.Joined;
 import io.embeddedcluster.internal.operation.KafkaOperation;
@@ -27,10 +28,20 @@ public final class DeliveryCheck {
     /** {@return the findings with their causes, the most serious first} */
     public static List<Finding> of(Evidence evidence, List<JournalEntry> journal) {
         DeliveryCheck check = new DeliveryCheck(evidence);
-        evidence.logs().forEach(check::partition);
+        Resends resends = new Resends(evidence);
+        evidence.logs().forEach(log -> check.partition(log, resends));
         check.offsets();
         new FencingChecker(evidence, check.findings).check();
         check.owners();
+        return check.findings.explainedBy(journal);
+    }
+
+    /** {@return what correct applications do as well, but may explain a failed test; effects explain more, so there is no hint beside them} */
+    public static List<Finding> hints(Evidence evidence, List<JournalEntry> journal) {
+        DeliveryCheck check = new DeliveryCheck(evidence);
+        if (evidence.all(Effect.class).findAny().isEmpty()) {
+            check.handovers().forEach(HandoverChecker::hint);
+        }
         return check.findings.explainedBy(journal);
     }
 
@@ -47,9 +58,9 @@ public final class DeliveryCheck {
                 List.of());
     }
 
-    private void partition(LeaderLog log) {
-        new WriteChecker(evidence, log, findings).check();
-        evidence.reads(log.partition()).forEach(new ReadChecker(log, findings)::check);
+    private void partition(LeaderLog log, Resends resends) {
+        new WriteChecker(evidence, log, resends, findings).check();
+        evidence.reads(log.partition()).forEach(new ReadChecker(evidence, log, findings)::check);
     }
 
     private void offsets() {
@@ -60,10 +71,18 @@ public final class DeliveryCheck {
                         new OffsetChecker(evidence, commits, reads.getOrDefault(key, List.of()), findings).check());
     }
 
+    private Stream<HandoverChecker> handovers() {
+        Commits commits = new Commits(evidence);
+        return Tenures.of(evidence).all().stream()
+                .flatMap(
+                        tenure -> evidence
+                                .log(tenure.partition)
+                                .map(log -> new HandoverChecker(tenure, log, commits, findings))
+                                .stream());
+    }
+
     private void owners() {
-        Tenures.of(evidence)
-                .forEach(tenure -> evidence.log(tenure.partition)
-                        .ifPresent(log -> new HandoverChecker(tenure, log, findings).check()));
+        handovers().forEach(HandoverChecker::check);
         Map<String, List<Left>> leaves =
                 evidence.grouped(Left.class, left -> left.member().group());
         Map<String, List<Joined>> joins =

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import io.embeddedcluster.internal.operation.Effect;
+import io.embeddedcluster.internal.operation.PartitionId;
 import io.embeddedcluster.internal.operation.Produced;
 import io.embeddedcluster.internal.operation.RecordText;
 import java.util.ArrayList;
@@ -23,7 +24,11 @@ import java.util.stream.Stream;
 /** Compares the effects of an application with the records of some topics. */
 public final class EffectCheck {
 
+    /** So many effects of a partition decide which groups may have had them. */
+    private static final int MAX_COMPARED_EFFECTS = 1_000;
+
     private final EffectQuestion question;
+    private final Evidence evidence;
     private final Collection<LeaderLog> logs;
     private final long nowMicros;
     private final Map<String, List<Effect>> effects = new LinkedHashMap<>();
@@ -35,6 +40,7 @@ public final class EffectCheck {
 
     private EffectCheck(EffectQuestion question, Evidence evidence, long nowMicros) {
         this.question = question;
+        this.evidence = evidence;
         this.logs = evidence.logs();
         this.nowMicros = nowMicros;
         evidence.all(Effect.class)
@@ -44,7 +50,7 @@ public final class EffectCheck {
         names = EffectNames.of(question, logs, effects.keySet());
         records = names.records();
         deliveries = new Deliveries(evidence);
-        deleted = new DeletedRecords(evidence, deliveries, names);
+        deleted = new DeletedRecords(evidence, names);
     }
 
     /**
@@ -93,14 +99,7 @@ public final class EffectCheck {
                                 "no record of " + String.join(", ", question.topics()) + " has this name"
                                         + whyNoRecord()));
             } else if (known.stream().allMatch(record -> record.fate() == BatchFate.ABORTED)) {
-                findings.broken(
-                        FindingKind.ABORTED_EFFECT,
-                        () -> story(
-                                known.get(0),
-                                effect,
-                                effect,
-                                had(effect) + " " + Story.at(effect.call()) + ", although its transaction was aborted: "
-                                        + deliveries.whyAborted(known.get(0))));
+                findings.broken(FindingKind.ABORTED_EFFECT, () -> aborted(effect, known.get(0)));
             } else if (known.stream().noneMatch(record -> record.fate().isValid())) {
                 findings.unknown(
                         FindingKind.UNMATCHED_EFFECT,
@@ -108,6 +107,14 @@ public final class EffectCheck {
             }
         }
         return areAllMatched;
+    }
+
+    private Story aborted(Effect effect, InputRecord record) {
+        Reason reason = deliveries.whyAborted(record, effect);
+        String text = had(effect) + " " + Story.at(effect.call()) + ", although its transaction was aborted: "
+                + reason.text();
+        return reason.addTo(story(record, effect, effect, text))
+                .decidedBy(evidence.abortOf(record.log(), record.offset()));
     }
 
     /** Copies of one record count as one. Only the test itself can say that records with different keys or values are one order. */
@@ -194,9 +201,8 @@ public final class EffectCheck {
     private Story doubled(List<Effect> same, List<InputRecord> valid) {
         Effect first = same.get(0);
         Effect second = same.get(1);
-        Deliveries.Reason reason = deliveries.whyTwice(valid);
-        return story(valid.get(0), first, second, repeated(same) + reason.text())
-                .inGroup(reason.group());
+        Reason reason = deliveries.whyTwice(valid, first, second);
+        return reason.addTo(story(valid.get(0), first, second, repeated(same) + reason.text()));
     }
 
     private static String repeated(List<Effect> same) {
@@ -215,7 +221,7 @@ public final class EffectCheck {
             }
         });
         for (LeaderLog log : logs) {
-            deliveries.sends(log).stream()
+            evidence.sends(log).stream()
                     .filter(Send::isMissing)
                     .forEach(send -> send.acknowledged().ifPresent(attempt -> lost(send, attempt)));
         }
@@ -225,7 +231,7 @@ public final class EffectCheck {
         deleted.gaps()
                 .forEach(gap -> findings.unknown(
                         FindingKind.INCOMPLETE_HISTORY,
-                        () -> new Story(gap + ", so they may lack their effects", "", "", "", nowMicros, nowMicros)));
+                        () -> Story.of("", "", nowMicros, gap + ", so they may lack their effects")));
         deleted.byName().forEach((name, same) -> {
             if (!effects.containsKey(name) && recordsOf(name).stream().noneMatch(InputRecord::isDue)) {
                 same.stream()
@@ -252,14 +258,19 @@ public final class EffectCheck {
     }
 
     private Story missing(String name, InputRecord record) {
-        Deliveries.Reason reason = deliveries.whyNever(record);
-        return new Story(
-                never(name) + reason.text(),
-                record.log().partition().toString(),
-                reason.group(),
-                "",
-                nowMicros,
-                nowMicros);
+        Reason reason = deliveries.whyNever(record, this::work);
+        return reason.addTo(Story.of(record.log().partition().toString(), "", nowMicros, never(name) + reason.text()));
+    }
+
+    private List<Deliveries.Work> work(PartitionId partition) {
+        return effects.values().stream()
+                .map(same -> same.get(0))
+                .filter(effect -> recordsOf(effect.value()).size() == 1)
+                .map(effect -> new Deliveries.Work(
+                        recordsOf(effect.value()).get(0), effect.call().beginMicros()))
+                .filter(work -> work.record().log().partition().equals(partition))
+                .limit(MAX_COMPARED_EFFECTS)
+                .toList();
     }
 
     /** The producer takes these records for written, so they count although no consumer can get them. */
@@ -283,7 +294,8 @@ public final class EffectCheck {
                 .filter(name -> !effects.containsKey(name) && !records.containsKey(name))
                 .forEach(name -> findings.broken(
                         FindingKind.MISSING_EFFECT,
-                        () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)));
+                        () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)
+                                .decidedBy(send.loss(attempt))));
     }
 
     /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
@@ -332,7 +344,7 @@ public final class EffectCheck {
                 late,
                 had(late) + " " + Story.at(late.call()) + ", after " + RecordText.quoted(ahead.value())
                         + ", but its record comes first (" + record + ", before offset " + later.offset() + "): "
-                        + deliveries.whyReordered(record, later));
+                        + deliveries.whyReordered(record, later, late));
     }
 
     private List<InputRecord> recordsOf(String name) {
@@ -348,14 +360,8 @@ public final class EffectCheck {
     }
 
     private static Story unmatched(Effect effect, String reason) {
-        long micros = effect.call().beginMicros();
-        return new Story(
-                had(effect) + " " + Story.at(effect.call()) + ", but " + reason,
-                "",
-                "",
-                effect.call().client(),
-                micros,
-                micros);
+        return Story.of(
+                "", effect.call(), effect.call(), had(effect) + " " + Story.at(effect.call()) + ", but " + reason);
     }
 
     private static Story story(InputRecord record, Effect one, Effect other, String text) {

@@ -83,7 +83,7 @@ final class EffectNames {
                                                 index,
                                                 record.offset(),
                                                 record.key() == null ? null : RecordText.of(record.key()),
-                                                InputRecord.contentsOf(record)))));
+                                                record.checksum()))));
             }
         }
     }

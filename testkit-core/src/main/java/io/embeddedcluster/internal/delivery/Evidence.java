@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.operation.Produced;
 import io.embeddedcluster.internal.operation.ProducerEpoch;
 import io.embeddedcluster.internal.operation.TransactionEnded;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class Evidence {
     private final Map<PartitionId, List<Produced>> writes;
     private final Map<PartitionId, List<Fetched>> reads;
     private final Map<ProducerEpoch, List<TransactionEnded>> endings;
+    private final Map<PartitionId, List<Send>> sends = new HashMap<>();
     private final boolean mayCoordinatorsHaveLost;
 
     /**
@@ -60,6 +62,23 @@ public final class Evidence {
 
     List<Produced> writes(PartitionId partition) {
         return writes.getOrDefault(partition, List.of());
+    }
+
+    List<Send> sends(LeaderLog log) {
+        return sends.computeIfAbsent(log.partition(), partition -> Send.allOf(writes(partition), log));
+    }
+
+    /** {@return the request that has written the record at this offset} */
+    Optional<Produced> writeAt(LeaderLog log, long offset) {
+        long baseOffset = log.batch(log.indexFrom(offset)).baseOffset();
+        return writes(log.partition()).stream()
+                .filter(write -> write.offset() == baseOffset && log.has(write))
+                .findFirst();
+    }
+
+    /** {@return the abort of the transaction that has the record at this offset; empty if the history does not have its write} */
+    Optional<Decision> abortOf(LeaderLog log, long offset) {
+        return writeAt(log, offset).map(write -> Decision.abort(write.batch().producer(), write.call()));
     }
 
     List<Fetched> reads(PartitionId partition) {

@@ -18,7 +18,7 @@ public enum FindingKind {
     UNMATCHED_EFFECT,
     /** An acknowledged batch is not in the log; allowed with {@code acks=0} or {@code acks=1}, and after an unclean election. */
     LOST_WRITE,
-    /** A producer has sent a batch again, and the log has it twice; allowed without idempotence. */
+    /** A batch was sent again, and the log has it twice; allowed without idempotence, and if the application has sent it again after an error. */
     DUPLICATE_BATCH,
     /** A batch is in the log before a batch that the same producer has sent earlier; allowed without idempotence. */
     REORDERED_WRITE,
@@ -46,7 +46,7 @@ public enum FindingKind {
     COMMIT_WENT_BACK,
     /** Two producers have written the same key and value; always allowed. */
     REPEATED_RECORD,
-    /** A member has committed all that it had fetched and then left, so work that it had not finished is lost; always allowed. */
+    /** A member has committed all that it had fetched and then left; correct members do this too, so only the report of a failed test shows it. */
     LEFT_AFTER_COMMIT,
     /** A member has left and another one has joined, so the remaining members had to join twice; always allowed. */
     REPEATED_REBALANCE;

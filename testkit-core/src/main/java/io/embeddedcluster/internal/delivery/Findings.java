@@ -44,15 +44,8 @@ final class Findings {
     List<Finding> explainedBy(List<JournalEntry> journal) {
         Causes causes = new Causes(journal);
         List<Finding> findings = new ArrayList<>();
-        stories.forEach((rank, known) -> known.forEach(story -> findings.add(new Finding(
-                rank.kind().toString(),
-                rank.status(),
-                story.text(),
-                story.subject(),
-                story.client(),
-                story.beginMicros(),
-                story.endMicros(),
-                causes.of(story)))));
+        stories.forEach((rank, known) ->
+                known.forEach(story -> findings.add(causes.explain(rank.kind(), rank.status(), story))));
         return findings;
     }
 

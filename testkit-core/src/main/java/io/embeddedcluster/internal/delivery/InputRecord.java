@@ -1,10 +1,6 @@
 package io.embeddedcluster.internal.delivery;
 
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
-import io.embeddedcluster.internal.kafka.record.LogRecord;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,17 +16,6 @@ record InputRecord(
         long offset,
         @Nullable String key,
         int contents) {
-
-    static int contentsOf(LogRecord record) {
-        CRC32C checksum = new CRC32C();
-        for (ByteBuffer part : Arrays.asList(record.key(), record.value())) {
-            checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, part == null ? -1 : part.remaining()));
-            if (part != null) {
-                checksum.update(part.duplicate());
-            }
-        }
-        return (int) checksum.getValue();
-    }
 
     BatchFate fate() {
         return log.fate(batchIndex);

@@ -101,9 +101,11 @@ final class OffsetChecker {
                     evidence.mayCoordinatorsHaveLost(),
                     FindingKind.ABORTED_COMMIT,
                     () -> story(
-                            source,
-                            read.call(),
-                            described(read) + ", but " + described(source) + " in a transaction that it has aborted"));
+                                    source,
+                                    read.call(),
+                                    described(read) + ", but " + described(source)
+                                            + " in a transaction that it has aborted")
+                            .decidedBy(Optional.of(Decision.abort(source.producer(), source.call()))));
         }
     }
 

@@ -10,13 +10,15 @@ import java.util.stream.IntStream;
 /** Compares what the consumers of one partition have got with its log. */
 final class ReadChecker {
 
+    private final Evidence evidence;
     private final LeaderLog log;
     private final Findings findings;
 
     /** The indexes of the batches of aborted and open transactions. */
     private final List<Integer> invalid;
 
-    ReadChecker(LeaderLog log, Findings findings) {
+    ReadChecker(Evidence evidence, LeaderLog log, Findings findings) {
+        this.evidence = evidence;
         this.log = log;
         this.findings = findings;
         invalid = IntStream.range(0, log.size())
@@ -40,11 +42,12 @@ final class ReadChecker {
                 unclean.isPresent(),
                 FindingKind.UNCOMMITTED_READ,
                 () -> story(
-                        fetch,
-                        got(fetch, lastOffset) + ", but the log does not have this record"
-                                + unclean.map(epoch ->
-                                                ": an unclean election (leader epoch " + epoch + ") has removed it")
-                                        .orElse("")));
+                                fetch,
+                                got(fetch, lastOffset) + ", but the log does not have this record"
+                                        + unclean.map(epoch -> ": an unclean election (leader epoch " + epoch
+                                                        + ") has removed it")
+                                                .orElse(""))
+                        .decidedBy(Optional.of(Decision.election(log, fetch.lastEpoch(), fetch.call()))));
     }
 
     private void checkBeginning(Fetched fetch) {
@@ -74,10 +77,13 @@ final class ReadChecker {
                         !fetch.isReadCommitted() || log.hadUncleanElection(),
                         FindingKind.ABORTED_READ,
                         () -> story(
-                                fetch,
-                                got(fetch, batch.baseOffset()) + " as a valid record, but its transaction is "
-                                        + (isAborted ? "aborted" : "still open") + "; the consumer has isolation.level="
-                                        + (fetch.isReadCommitted() ? "read_committed" : "read_uncommitted")));
+                                        fetch,
+                                        got(fetch, batch.baseOffset()) + " as a valid record, but its transaction is "
+                                                + (isAborted ? "aborted" : "still open")
+                                                + "; the consumer has isolation.level="
+                                                + (fetch.isReadCommitted() ? "read_committed" : "read_uncommitted"))
+                                .decidedBy(evidence.abortOf(log, batch.baseOffset())
+                                        .filter(abort -> isAborted)));
                 return;
             }
         }

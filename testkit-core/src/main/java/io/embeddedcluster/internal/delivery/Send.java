@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.delivery;
 
+import io.embeddedcluster.internal.kafka.record.LogRecord;
 import io.embeddedcluster.internal.operation.Call;
 import io.embeddedcluster.internal.operation.Produced;
 import java.util.ArrayList;
@@ -97,6 +98,22 @@ final class Send {
                 .findFirst();
     }
 
+    /** {@return the records; an empty list if the history has not kept them, and the log does not have all of them} */
+    List<LogRecord> records() {
+        List<LogRecord> kept = first().batch().records();
+        boolean isWholeInLog =
+                !stored.isEmpty() && !log.mayBeCompacted(stored.get(0).offset());
+        return kept.isEmpty() && isWholeInLog
+                ? log.batch(log.indexFrom(stored.get(0).offset())).records()
+                : kept;
+    }
+
+    /** {@return whether the log has the batch, and consumers with {@code read_committed} get it} */
+    boolean isValid() {
+        return !stored.isEmpty()
+                && log.fate(log.indexFrom(stored.get(0).offset())).isValid();
+    }
+
     /** {@return why the producer has sent the batch again after this attempt} */
     static String reasonOfRetry(Produced attempt) {
         Call call = attempt.call();
@@ -106,6 +123,13 @@ final class Send {
         return call.isOk()
                 ? "the answer of " + call.sender().node() + " did not arrive"
                 : call.sender().node() + " answered " + call.error();
+    }
+
+    /** {@return the election that has removed an acknowledged batch; empty if no leader has appended the batch} */
+    Optional<Decision> loss(Produced acknowledged) {
+        return acknowledged.offset() == Produced.NOT_APPENDED
+                ? Optional.empty()
+                : Optional.of(Decision.election(log, acknowledged.leaderEpoch(), acknowledged.call()));
     }
 
     /** {@return why an acknowledged batch is missing} */

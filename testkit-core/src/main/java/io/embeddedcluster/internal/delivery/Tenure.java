@@ -23,10 +23,23 @@ final class Tenure {
     /** The member's fetches, in their order. */
     final List<Fetched> fetches = new ArrayList<>();
 
+    /** The fetches of the member's client after it had lost the partition. */
+    final List<Fetched> lateFetches = new ArrayList<>();
+
+    /** The offsets that the member has got. */
+    final OffsetRanges delivered = new OffsetRanges();
+
+    /** The offsets that any member of the group has got, at any time. */
+    final OffsetRanges deliveredToGroup;
+
+    /** Whether a consumer of another group had the same client id, so that the history does not show which of them has fetched. */
+    boolean isUncertain;
+
     /** The committed offset that the member has read before its first fetch. */
     @Nullable
     OffsetRead start;
 
+    /** The last commit of the member itself. */
     @Nullable
     Committed lastCommit;
 
@@ -38,6 +51,7 @@ final class Tenure {
         this.assignment = assignment;
         this.partition = partition;
         this.previous = previous;
+        this.deliveredToGroup = previous == null ? new OffsetRanges() : previous.deliveredToGroup;
     }
 
     String client() {
@@ -46,6 +60,10 @@ final class Tenure {
 
     String group() {
         return assignment.member().group();
+    }
+
+    GroupPartition key() {
+        return new GroupPartition(group(), partition);
     }
 
     /** {@return the latest earlier tenure whose member has got records} */
@@ -83,8 +101,8 @@ final class Tenure {
     /** {@return why the member has begun at the offset of its first fetch, if this offset is not the committed one} */
     String reasonOfStart() {
         return start != null && start.offset() == OffsetRead.NONE
-                ? "the group had no committed offset, so " + client()
-                        + " began at the end of the log (auto.offset.reset=latest)"
+                ? "the group had no committed offset, and " + client() + " began at offset "
+                        + fetches.get(0).offset() + ", as with auto.offset.reset=latest or after a seek"
                 : client() + " asked for a later offset, after a seek or a reset of its offset";
     }
 }

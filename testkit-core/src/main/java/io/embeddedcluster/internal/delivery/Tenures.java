@@ -21,27 +21,38 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds who had which partition when. A fetch names no group, so it belongs to the present owners of its partition that have the same client
+ * Finds who had which partition when. A fetch names no group, so it belongs to the present owner of its partition that has the same client
  * id.
  */
 final class Tenures {
 
     private final List<Tenure> all = new ArrayList<>();
+    private final List<Fetched> withoutGroup = new ArrayList<>();
+    private final Map<Reader, Tenure> latestOfReader = new HashMap<>();
     private final Map<GroupPartition, Tenure> latest = new HashMap<>();
     private final Map<Reader, List<Tenure>> byReader = new HashMap<>();
     private final Map<List<String>, Map<PartitionId, Tenure>> byMember = new HashMap<>();
 
     private Tenures() {}
 
-    /** {@return all tenures, in the order of their beginnings} */
-    static List<Tenure> of(Evidence evidence) {
+    static Tenures of(Evidence evidence) {
         Tenures tenures = new Tenures();
         evidence.all(KafkaOperation.class)
                 .filter(operation -> !(operation instanceof Produced || operation instanceof Effect)
                         && operation.call().isOk())
                 .sorted(Comparator.comparingLong(operation -> operation.call().endMicros()))
                 .forEach(tenures::add);
-        return tenures.all;
+        return tenures;
+    }
+
+    /** {@return all tenures, in the order of their beginnings} */
+    List<Tenure> all() {
+        return all;
+    }
+
+    /** {@return the fetches of consumers without a group, and the fetches whose group is unknown} */
+    List<Fetched> withoutGroup() {
+        return withoutGroup;
     }
 
     private void add(KafkaOperation operation) {
@@ -53,7 +64,7 @@ final class Tenures {
                 end(tenure);
             });
         } else if (operation instanceof Fetched fetch) {
-            owners(fetch.call(), fetch.partition()).forEach(tenure -> tenure.fetches.add(fetch));
+            fetch(fetch);
         } else if (operation instanceof OffsetRead read) {
             owners(read.call(), read.partition()).stream()
                     .filter(tenure -> tenure.group().equals(read.group()) && tenure.fetches.isEmpty())
@@ -62,6 +73,25 @@ final class Tenures {
             Tenure tenure = latest.get(new GroupPartition(commit.group(), commit.partition()));
             if (tenure != null && tenure.client().equals(commit.call().client())) {
                 tenure.lastCommit = commit;
+            }
+        }
+    }
+
+    private void fetch(Fetched fetch) {
+        List<Tenure> owners = owners(fetch.call(), fetch.partition());
+        Tenure last = latestOfReader.get(new Reader(fetch.call().client(), fetch.partition()));
+        if (owners.size() == 1) {
+            owners.get(0).fetches.add(fetch);
+            owners.get(0).delivered.add(fetch);
+            owners.get(0).deliveredToGroup.add(fetch);
+        } else if (owners.isEmpty() && last != null && !last.isUncertain) {
+            last.lateFetches.add(fetch);
+            last.deliveredToGroup.add(fetch);
+        } else {
+            withoutGroup.add(fetch);
+            for (Tenure owner : owners) {
+                owner.isUncertain = true;
+                owner.deliveredToGroup.add(fetch);
             }
         }
     }
@@ -81,6 +111,7 @@ final class Tenures {
             }
             all.add(tenure);
             latest.put(key, tenure);
+            latestOfReader.put(new Reader(tenure.client(), partition), tenure);
             owned.put(partition, tenure);
             byReader.computeIfAbsent(new Reader(tenure.client(), partition), reader -> new ArrayList<>())
                     .add(tenure);

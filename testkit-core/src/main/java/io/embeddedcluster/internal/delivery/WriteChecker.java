@@ -2,16 +2,17 @@ package io.embeddedcluster.internal.delivery;
 
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
+import io.embeddedcluster.internal.operation.Call;
 import io.embeddedcluster.internal.operation.PartitionId;
 import io.embeddedcluster.internal.operation.Produced;
 import io.embeddedcluster.internal.operation.ProducerEpoch;
 import io.embeddedcluster.internal.operation.Sender;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Compares what the producers of one partition have sent with its log. */
 final class WriteChecker {
@@ -25,22 +26,26 @@ final class WriteChecker {
     private final Evidence evidence;
     private final LeaderLog log;
     private final PartitionId partition;
+    private final Resends resends;
     private final Findings findings;
 
-    WriteChecker(Evidence evidence, LeaderLog log, Findings findings) {
+    WriteChecker(Evidence evidence, LeaderLog log, Resends resends, Findings findings) {
         this.evidence = evidence;
         this.log = log;
         this.partition = log.partition();
+        this.resends = resends;
         this.findings = findings;
     }
 
     void check() {
-        List<Send> sends = Send.allOf(evidence.writes(partition), log);
+        List<Send> sends = evidence.sends(log);
         for (Send send : sends) {
             if (send.isMissing()) {
                 send.acknowledged().ifPresentOrElse(attempt -> lost(send, attempt), () -> abandoned(send));
             } else if (send.stored().size() > 1) {
                 doubled(send.stored().get(0), send.stored().get(1));
+            } else if (send.isValid() && send.acknowledged().isEmpty()) {
+                checkResend(send);
             }
         }
         List<Produced> inLog = sends.stream()
@@ -60,22 +65,58 @@ final class WriteChecker {
         findings.brokenUnless(
                 isAllowed,
                 FindingKind.LOST_WRITE,
-                () -> story(attempt, attempt, sent(attempt) + ", and it is lost: " + send.reasonOfLoss(attempt)));
+                () -> story(attempt, attempt, sent(attempt) + ", and it is lost: " + send.reasonOfLoss(attempt))
+                        .decidedBy(send.loss(attempt)));
     }
 
     private void abandoned(Send send) {
+        List<LogRecord> records = send.records();
+        List<LogRecord> left = records.stream()
+                .filter(record -> resends.after(send, record).findAny().isEmpty())
+                .toList();
+        if (!records.isEmpty() && left.isEmpty()) {
+            return;
+        }
         Produced last = send.last();
+        String what = left.size() < records.size() ? Story.of(left.get(0)) : Story.of(last.batch());
+        String attempts = send.attemptCount() == 1 ? "" : ", after " + send.attemptCount() + " attempts";
+        String end = resends.knowsAllAfter(send)
+                ? ", and the producer has not sent it again; only the result of send() shows this error"
+                : "; the history does not show whether the application has sent its records again";
         findings.allowed(
                 FindingKind.ABANDONED_WRITE,
                 () -> story(
                         send.first(),
                         last,
-                        sent(last) + ", and it is not in the log: " + Send.reasonOfRetry(last) + " "
-                                + Story.at(last.call())
-                                + (send.attemptCount() == 1
-                                        ? ", and the producer has not sent it again; with retries=0, only the result of send() shows this error"
-                                        : ", and the producer has stopped after " + send.attemptCount()
-                                                + " attempts")));
+                        "producer " + last.call().client() + " sent " + what + " to " + partition
+                                + ", and it is not in the log: " + Send.reasonOfRetry(last) + " "
+                                + Story.at(last.call()) + attempts + end));
+    }
+
+    /** The log has a batch although its producer has got no acknowledgement. So the application may have sent the records again. */
+    private void checkResend(Send send) {
+        for (LogRecord record : send.records()) {
+            Optional<Produced> again = resends.after(send, record)
+                    .filter(Send::isValid)
+                    .map(later -> later.stored().get(0))
+                    .filter(later -> later.partition().topic().equals(partition.topic()))
+                    .findFirst();
+            if (again.isPresent()) {
+                Call call = again.get().call();
+                findings.allowed(
+                        FindingKind.DUPLICATE_BATCH,
+                        () -> story(
+                                send.first(),
+                                again.get(),
+                                "topic " + partition.topic() + " has " + Story.of(record) + " twice: producer "
+                                        + send.last().call().client() + " wrote it to " + partition + " "
+                                        + Story.at(send.last().call()) + ", but " + Send.reasonOfRetry(send.last())
+                                        + "; then producer " + call.client() + " sent the same key and value to "
+                                        + again.get().partition() + " " + Story.at(call)
+                                        + " as a new record, which the leader cannot recognize as a duplicate"));
+                return;
+            }
+        }
     }
 
     private void doubled(Produced first, Produced second) {
@@ -164,14 +205,18 @@ final class WriteChecker {
                         log.hadUncleanElection() || evidence.mayCoordinatorsHaveLost(),
                         FindingKind.TORN_TRANSACTION,
                         () -> Story.of(
-                                partition,
-                                write.call(),
-                                end.call(),
-                                sent(write) + " in a transaction of " + end.transactionalId() + ", and was told "
-                                        + Story.at(end.call()) + " that the transaction is "
-                                        + (end.isCommit()
-                                                ? "committed, but the log has it as aborted"
-                                                : "aborted, but the log has it as committed"))));
+                                        partition,
+                                        write.call(),
+                                        end.call(),
+                                        sent(write) + " in a transaction of " + end.transactionalId()
+                                                + ", and was told "
+                                                + Story.at(end.call()) + " that the transaction is "
+                                                + (end.isCommit()
+                                                        ? "committed, but the log has it as aborted"
+                                                        : "aborted, but the log has it as committed"))
+                                .decidedBy(
+                                        Optional.of(Decision.abort(write.batch().producer(), write.call()))
+                                                .filter(abort -> end.isCommit()))));
     }
 
     private void findEqualRecords(List<Produced> inLog) {
@@ -184,10 +229,9 @@ final class WriteChecker {
                 continue;
             }
             for (LogRecord record : write.batch().records()) {
-                Produced first = record.value() == null
-                        ? null
-                        : firstWrites.putIfAbsent(Arrays.asList(record.key(), record.value()), write);
-                if (first != null && !author(first).equals(author(write))) {
+                Produced first =
+                        record.value() == null ? null : firstWrites.putIfAbsent(Resends.contents(record), write);
+                if (first != null && first.call().isOk() && !author(first).equals(author(write))) {
                     findings.allowed(
                             FindingKind.REPEATED_RECORD,
                             () -> story(

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka;
 
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
@@ -136,6 +137,7 @@ public final class BrokerNode {
         tree = new ZookeeperStore(
                 host, ZkClientSpec.of(spec.quorum(), spec.config().zookeeperSessionTimeout()));
         watcher = new MetadataWatcher(host, tree);
+        watcher.remember(spec.peers());
         DynamicBrokerConfig config = new DynamicBrokerConfig(
                 nodeId, spec.config(), () -> watcher.image().configs().brokers());
         BrokerRegistration registration = registration();
@@ -180,7 +182,7 @@ public final class BrokerNode {
                         context, TransactionSettings.of(spec.config()), producerIds::nextProducerId, markers));
         TransactionVerifier verifier = new TransactionVerifier(watcher::image, peers);
         dispatcher = new RequestDispatcher(host, id -> watcher.image().topic(id).map(TopicImage::name));
-        dispatcher.imitate(spec.release());
+        dispatcher.imitate(spec.config().release());
         dispatcher.serveListeners(registration.ports());
         credentials = new ScramStore(host, tree, spec.login().users());
         if (!spec.login().mechanisms().isEmpty()) {
@@ -203,7 +205,10 @@ public final class BrokerNode {
                 new LoginHandlers(host),
                 new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
                 new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
-                new TopicHandlers(controller.topicAdmin(), new TopicAlterer(host, tree, watcher), image),
+                new TopicHandlers(
+                        controller.topicAdmin(),
+                        new TopicAlterer(host, tree, watcher, spec.config().release()),
+                        image),
                 new ClientHandlers(host, spec.config(), image, receivedMetrics, credentials, quotas, acls),
                 new PartitionHandlers(
                         host,
@@ -322,7 +327,7 @@ public final class BrokerNode {
                 dispatcher,
                 host,
                 requestMemory,
-                spec.config().intValue("socket.request.max.bytes"),
+                HeapShare.limitOfOne(spec.config().intValue("socket.request.max.bytes")),
                 connections::remove);
         connections.add(connection);
         idleConnections.watch(connection);

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.kafka;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
-import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.login.LoginRules;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rack the rack, or null
  * @param quorum the addresses of the ZooKeeper ensemble
  * @param config the broker's configs
- * @param release which release clients see
+ * @param peers the brokers of the cluster, also those that are stopped, with their racks but without ports
  * @param login how the clients of listeners with SASL must log in
  * @param proposedClusterId the cluster id that the first broker writes
  */
@@ -27,7 +27,7 @@ public record BrokerSpec(
         @Nullable String rack,
         List<ZkServerAddress> quorum,
         BrokerConfig config,
-        KafkaRelease release,
+        List<BrokerRegistration> peers,
         LoginRules login,
         String proposedClusterId) {
 
@@ -38,5 +38,6 @@ public record BrokerSpec(
         }
         listeners = List.copyOf(listeners);
         quorum = List.copyOf(quorum);
+        peers = List.copyOf(peers);
     }
 }

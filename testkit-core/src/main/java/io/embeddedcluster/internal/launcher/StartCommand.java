@@ -237,7 +237,7 @@ final class StartCommand implements Callable<Integer> {
         for (String user : users) {
             int colon = user.indexOf(':');
             if (colon < 0) {
-                throw new IllegalArgumentException("--user: " + user + " (expected: name:password)");
+                throw new IllegalArgumentException("--user: a value without a colon (expected: name:password)");
             }
             builder.user(user.substring(0, colon), user.substring(colon + 1));
         }

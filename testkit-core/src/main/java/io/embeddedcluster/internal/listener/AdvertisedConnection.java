@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.listener;
 
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.live.TranslatedPort;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
@@ -20,7 +21,8 @@ import java.util.Optional;
 public final class AdvertisedConnection implements TranslatedPort.Translator {
 
     private final AdvertisedAddresses addresses;
-    private final KafkaFrameDecoder requests = new KafkaFrameDecoder(KafkaFrameDecoder.DEFAULT_MAX_FRAME_BYTES);
+    private final KafkaFrameDecoder requests =
+            new KafkaFrameDecoder(HeapShare.limitOfOne(KafkaFrameDecoder.DEFAULT_MAX_FRAME_BYTES));
     private final KafkaFrameDecoder responses = new KafkaFrameDecoder(KafkaFrameDecoder.DEFAULT_MAX_FRAME_BYTES);
     private final ArrayDeque<Question> unanswered = new ArrayDeque<>();
 

@@ -45,8 +45,8 @@ public record Call(Sender sender, long beginMicros, long endMicros, ErrorCode er
         return Math.max(beginMicros, endMicros);
     }
 
-    /** A broker may answer with an error that invites a retry although the request takes effect. */
-    private Outcome outcome() {
+    /** {@return what the answer shows} A broker may answer with an error that invites a retry although the request takes effect. */
+    public Outcome outcome() {
         if (isOk()) {
             return Outcome.OK;
         }

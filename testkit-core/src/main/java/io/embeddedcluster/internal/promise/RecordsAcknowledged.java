@@ -15,6 +15,7 @@ import io.embeddedcluster.internal.host.NodeName;
  * @param producerEpoch the epoch of the producer, or -1
  * @param baseSequence the sequence number of the first record, or -1
  * @param acks the setting of the producer: 1, or -1 for all in-sync replicas
+ * @param seen replaces the leader epoch of a real broker
  */
 public record RecordsAcknowledged(
         String topic,
@@ -26,7 +27,8 @@ public record RecordsAcknowledged(
         long producerId,
         short producerEpoch,
         int baseSequence,
-        short acks)
+        short acks,
+        SeenOnWire seen)
         implements PromiseEvent {
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
+import io.embeddedcluster.internal.promise.SeenOnWire;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -132,7 +133,7 @@ class PartitionCheckerTest {
 
     @Test
     void compactedBatchesMayBeGoneOrLackRecordsOnEitherReplica() {
-        LoggedBatch thinned = batch(0, 1, FIRST).withDigest(7);
+        LoggedBatch thinned = new LoggedBatch(0, 0, 1, FIRST, 7, SeenOnWire.UNKNOWN);
         PartitionTruth truth = new PartitionTruth(
                 "orders",
                 0,
@@ -143,6 +144,30 @@ class PartitionCheckerTest {
                 new TreeSet<>());
 
         assertThat(PartitionChecker.check(truth).anomalies()).isEmpty();
+    }
+
+    private static PartitionFindings ofRealBroker(int loggedContents, Integer... uncleanEpochs) {
+        AcknowledgedBatch promised =
+                new AcknowledgedBatch("orders", 0, BrokerName.of(1), -1, 0, 0, NOBODY, new SeenOnWire(0, 41));
+        return PartitionChecker.check(new PartitionTruth(
+                "orders",
+                0,
+                log(1, 1, new LoggedBatch(0, 0, 1, NOBODY, 7, loggedContents)),
+                List.of(),
+                List.of(promised),
+                ReleasedRecords.NONE,
+                new TreeSet<>(List.of(uncleanEpochs))));
+    }
+
+    @Test
+    void otherRecordsAtTheSameOffsetsAreALossThatTheFirstLeaderEpochDoesNotExcuse() {
+        assertThat(ofRealBroker(41).anomalies()).isEmpty();
+        assertThat(ofRealBroker(42).anomalies())
+                .singleElement()
+                .asString()
+                .contains("lost-write", "replaced by other records");
+        assertThat(ofRealBroker(42, 0).anomalies()).hasSize(1);
+        assertThat(ofRealBroker(42, 0, 1).allowedLosses()).containsOnlyKeys(1);
     }
 
     @Test
@@ -193,10 +218,11 @@ class PartitionCheckerTest {
     }
 
     private static LoggedBatch batch(long offset, int leaderEpoch, ProducerSequence producer) {
-        return new LoggedBatch(offset, offset, leaderEpoch, producer, producer.hashCode() * 31L + offset);
+        return new LoggedBatch(
+                offset, offset, leaderEpoch, producer, producer.hashCode() * 31L + offset, SeenOnWire.UNKNOWN);
     }
 
     private static AcknowledgedBatch acknowledged(long offset, ProducerSequence producer) {
-        return new AcknowledgedBatch("orders", 0, BrokerName.of(1), 1, offset, offset, producer);
+        return new AcknowledgedBatch("orders", 0, BrokerName.of(1), 1, offset, offset, producer, SeenOnWire.NOTHING);
     }
 }

@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import io.embeddedcluster.internal.operation.AbortedStart;
 import io.embeddedcluster.internal.operation.Assigned;
 import io.embeddedcluster.internal.operation.Fetched;
 import io.embeddedcluster.internal.operation.Heartbeat;
 import io.embeddedcluster.internal.operation.Joined;
+import io.embeddedcluster.internal.operation.Member;
 import io.embeddedcluster.internal.operation.OffsetRead;
 import io.embeddedcluster.internal.operation.PartitionId;
 import io.embeddedcluster.internal.operation.ProducerEpoch;
@@ -330,12 +332,92 @@ class DeliveryCheckTest {
     }
 
     @Test
-    void leftAfterCommit() {
+    void aHandoverAfterACommitIsNoFinding() {
+        Past past = fetchedByA().commit("a", 2).leave("a").takeOver("b", 2, 2);
+        showsNothing(past);
+        assertThat(Past.lines(past.hints()))
+                .singleElement()
+                .asString()
+                .contains("left-after-commit", "a committed offset 2", "does not show")
+                .doesNotContain("lost");
+        assertThat(past.ship("1").hints()).isEmpty();
+        assertThat(fetchedByA().commit("a", 1).leave("a").takeOver("b", 2, 1).hints())
+                .isEmpty();
+    }
+
+    @Test
+    void aReplayIsNotBlamedOnAMissingCommit() {
         shows(
-                fetchedByA().commit("a", 2).leave("a").takeOver("b", 2, 2),
-                "ALLOWED left-after-commit",
-                "a committed offset 2");
-        showsNothing(fetchedByA().commit("a", 1).leave("a").takeOver("b", 2, 1));
+                fetchedByA().commit("a", 2).leave("a").takeOver("b", 2, 2).fetch("b", 0, 2),
+                "ALLOWED redelivered-records",
+                "although the committed offset was 2");
+        assertThat(Past.lines(fetchedByA()
+                        .commit("a", 2)
+                        .leave("a")
+                        .commit("admin", 0)
+                        .takeOver("b", 2, 0)
+                        .fetch("b", 0, 2)
+                        .findings()))
+                .anyMatch(line -> line.contains("a committed offset 2") && line.contains("the group had offset 0"))
+                .noneMatch(line -> line.contains("before it had committed"));
+    }
+
+    @Test
+    void recordsThatTheGroupGetsLaterAreNotSkipped() {
+        showsNothing(
+                past().write("1", "2").takeOver("a", 1, -1).fetch("a", 1, 2).fetch("a", 0, 1));
+        shows(
+                past().write("1", "2", "3", "4")
+                        .takeOver("a", 1, -1)
+                        .fetch("a", 3, 4)
+                        .fetch("a", 0, 2),
+                "ALLOWED skipped-records",
+                "never got offset 2 of");
+    }
+
+    @Test
+    void aMarkerThatComesTwiceIsNoRedeliveredRecord() {
+        showsNothing(inTransaction()
+                .marker(true)
+                .takeOver("a", 1, -1)
+                .fetch("a", 0, 2)
+                .commit("a", 1)
+                .takeOver("b", 2, 1)
+                .fetch("b", 1, 2));
+    }
+
+    @Test
+    void aClientIdOfTwoGroupsBlamesNeither() {
+        Past past = fetchedByA().commit("a", 2).takeOver("same", 2, 2);
+        showsNothing(past.add(new Assigned(past.ok("same"), new Member("audit", "x", false), 1, true, List.of(ORDERS)))
+                .fetch("same", 0, 2));
+    }
+
+    private static RecordBatchBuilder later(String value) {
+        return new RecordBatchBuilder().add(7, null, value);
+    }
+
+    @Test
+    void anApplicationThatSendsAgainHasAbandonedNothing() {
+        showsNothing(past().refuse(batch("a coat")).write(later("a coat")));
+        shows(
+                past().refuse(batch("a coat").add(0, null, "a hat")).write(later("a coat")),
+                "ALLOWED abandoned-write",
+                "\"a hat\"",
+                "has not sent it again");
+        String large = "x".repeat(2_000);
+        shows(past().refuse(batch(large)).write(later(large)), "ALLOWED abandoned-write", "does not show whether");
+    }
+
+    @Test
+    void anApplicationThatSendsAgainCanWriteADuplicate() {
+        Past past = past();
+        shows(
+                past.append(past.unanswered("shop"), -1, batch("a coat")).write(later("a coat")),
+                "ALLOWED duplicate-batch",
+                "\"a coat\" twice",
+                "no answer",
+                "as a new record");
     }
 
     @Test
@@ -370,32 +452,73 @@ class DeliveryCheckTest {
                 .assign("new", 2));
     }
 
-    @Test
-    void aFindingComesWithTheEventsOfItsPartitionAndOfTheTest() {
-        JournalEntry kill = new JournalEntry(1, 10, "broker-1", "kill", "", true);
-        JournalEntry election =
-                new JournalEntry(2, 11, "broker-2", "leader-elected", "topicPartition=orders-0 leader=2");
-        JournalEntry ofAnother =
-                new JournalEntry(3, 11, "broker-2", "leader-elected", "topicPartition=orders-01 leader=2");
+    private static JournalEntry byTest(long millis, String node, String kind, String detail) {
+        return new JournalEntry(millis, millis, node, kind, detail, true);
+    }
 
-        assertThat(writtenWith(1)
-                        .elect(0)
-                        .findings(kill, election, ofAnother)
+    private static JournalEntry election(long millis, String partition, int epoch) {
+        return new JournalEntry(
+                millis,
+                millis,
+                "broker-2",
+                "leader-elected",
+                "topicPartition=" + partition + " leader=2 leaderEpoch=" + epoch + " isr=[2]");
+    }
+
+    @Test
+    void aFindingComesOnlyWithTheEventsThatConcernIt() {
+        JournalEntry cut = byTest(1, "cluster", "fault", "cut on [broker-1->broker-2]");
+        JournalEntry kill = byTest(10, "broker-1", "kill", "");
+        JournalEntry election = election(12, "orders-0", 1);
+
+        Finding loss = writtenWith(1)
+                .elect(0)
+                .findings(
+                        byTest(-2, "cluster", "fault", "latency on [client->broker-1]"),
+                        byTest(-1, "cluster", "heal", "latency on [client->broker-1] fired=3"),
+                        cut,
+                        byTest(4, "cluster", "fault", "clock of broker-1 jumps by PT1S"),
+                        byTest(5, "cluster", "fault", "drop of FETCH at [broker-1]"),
+                        byTest(6, "broker-3", "kill", ""),
+                        kill,
+                        election(11, "orders-01", 1),
+                        election,
+                        byTest(13, "broker-1", "start", ""),
+                        election(14, "orders-0", 2))
+                .get(0);
+
+        assertThat(loss.causes()).containsExactly(cut, kill, election);
+        assertThat(loss.endMicros()).isEqualTo(12_000);
+    }
+
+    @Test
+    void anAbortedReadComesWithItsAbort() {
+        JournalEntry abort =
+                new JournalEntry(2, 20, "broker-2", "transaction-aborted", "producerId=7 transactionalId=billing");
+        JournalEntry ofAnother =
+                new JournalEntry(1, 4, "broker-2", "transaction-aborted", "producerId=70 transactionalId=other");
+
+        assertThat(inTransaction()
+                        .marker(false)
+                        .fetch("a", 0, 2)
+                        .findings(ofAnother, abort)
                         .get(0)
                         .causes())
-                .containsExactly(kill, election);
+                .containsExactly(abort);
     }
 
     @Test
     void aFindingHasAtMostTenCauses() {
-        JournalEntry[] journal = IntStream.range(0, 50)
-                .mapToObj(i -> new JournalEntry(i, i / 5, "cluster", "fault", "", true))
+        JournalEntry[] journal = Stream.concat(
+                        IntStream.range(0, 50)
+                                .mapToObj(i -> byTest(i, "cluster", "fault", "cut on [broker-1->broker-2]")),
+                        Stream.of(election(50, "orders-0", 1)))
                 .toArray(JournalEntry[]::new);
 
         assertThat(writtenWith(1).elect(0).findings(journal).get(0).causes())
                 .extracting(JournalEntry::sequence)
                 .hasSize(10)
-                .contains(19L, 20L);
+                .endsWith(49L, 50L);
     }
 
     @Test

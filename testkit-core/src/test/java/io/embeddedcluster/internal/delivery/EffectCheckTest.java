@@ -10,6 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
+import io.embeddedcluster.internal.operation.Assigned;
+import io.embeddedcluster.internal.operation.Committed;
+import io.embeddedcluster.internal.operation.Member;
+import io.embeddedcluster.internal.operation.ProducerEpoch;
 import java.util.List;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
@@ -70,6 +74,60 @@ class EffectCheckTest {
         only(orders("1").takeOver("a", 1, -1).fetch("a", 1, 1).findings(EXACTLY_ONCE))
                 .contains("auto.offset.reset=latest");
         assertThat(orders("1").findings(IN_ORDER_PER_KEY)).isEmpty();
+    }
+
+    private static Past audited(Past past) {
+        past.add(new Assigned(past.ok("auditor"), new Member("audit", "auditor", false), 1, true, List.of(Past.ORDERS)))
+                .fetch("auditor", 0, 2);
+        return past.add(
+                new Committed(past.ok("auditor"), "audit", Past.ORDERS, 2, ProducerEpoch.NONE, "auditor", 1, 0));
+    }
+
+    @Test
+    void ofTwoGroupsAReasonBlamesOnlyTheGroupThatCanHaveDoneTheWork() {
+        only(audited(orders("1", "2"))
+                        .takeOver("a", 1, -1)
+                        .fetch("a", 0, 2)
+                        .ship("1")
+                        .commit("a", 2)
+                        .findings(AT_LEAST_ONCE))
+                .contains("does not show whether group audit or group shipping does this work");
+        only(audited(orders("1", "2").takeOver("a", 1, -1).fetch("a", 0, 2).ship("1"))
+                        .commit("a", 2)
+                        .findings(AT_LEAST_ONCE))
+                .contains("group shipping never gets it again")
+                .doesNotContain("audit");
+    }
+
+    @Test
+    void theFetchOfAnotherGroupIsNoRedelivery() {
+        only(audited(orders("1", "2"))
+                        .takeOver("a", 1, -1)
+                        .fetch("a", 0, 2)
+                        .ship("1", "1", "2")
+                        .findings(EXACTLY_ONCE))
+                .contains("does not show whether")
+                .doesNotContain("again");
+        only(audited(orders("1", "2").takeOver("a", 1, -1).fetch("a", 0, 2).ship("1", "1", "2"))
+                        .findings(EXACTLY_ONCE))
+                .contains("the application itself");
+    }
+
+    private static Past committedInATransaction() {
+        Past past = orders("1").takeOver("a", 1, -1).fetch("a", 0, 1);
+        return past.commit(past.ok("shop"), 1, Past.PRODUCER);
+    }
+
+    @Test
+    void aCommitInATransactionCountsWhenTheTransactionIsCommitted() {
+        only(committedInATransaction().endTransaction(true).findings(AT_LEAST_ONCE))
+                .contains("shop committed offset 1", "in a transaction", "never gets it again");
+        only(committedInATransaction().endTransaction(false).findings(AT_LEAST_ONCE))
+                .contains("aborted the transaction")
+                .doesNotContain("never gets");
+        only(committedInATransaction().findings(AT_LEAST_ONCE))
+                .contains("with an unknown result")
+                .doesNotContain("never gets");
     }
 
     @Test

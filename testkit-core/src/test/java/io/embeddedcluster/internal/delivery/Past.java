@@ -225,6 +225,10 @@ final class Past {
         return DeliveryCheck.of(evidence(), List.of(journal));
     }
 
+    List<Finding> hints() {
+        return DeliveryCheck.hints(evidence(), List.of());
+    }
+
     List<Finding> findings(EffectQuestion.Guarantee guarantee) {
         return EffectCheck.of(
                 new EffectQuestion("shipped", List.of(ORDERS.topic()), guarantee, Optional.empty()),

@@ -11,11 +11,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Wrong arguments. The program exits with 2 for wrong usage and with 1 for a failure, and starts no cluster. */
+@Timeout(60)
 class MainTest {
 
     private final StringWriter err = new StringWriter();
@@ -79,11 +81,11 @@ class MainTest {
             start --detach-input=maybe           => 2 Invalid value for option '--detach-input'
             start --security tls                 => 2 Invalid value for option '--security'
             start --security ssl --security ssl  => 1 error security: SSL, extraListeners: [SSL] (expected: each protocol once)
-            start --kafka-version 3.9.1          => 1 error kafkaVersion: 3.9.1 (expected: one of [2.8, 3.3, 3.6, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])
+            start --kafka-version 2.7.1          => 1 error kafkaVersion: 2.7.1 (expected: one of [2.8, 3.0, 3.1,
             start --user orders:secret           => 1 error users: [orders], but security: PLAINTEXT
             start --security sasl_ssl --acl orders => 1 error --acl: orders (expected: user:acl
             start --security sasl_ssl --acl orders:read => 1 error ACLs for orders, but there is no such user
-            start --security sasl_ssl --user orders => 1 error --user: orders (expected: name:password)
+            start --security sasl_ssl --user shop=secret => 1 error --user: a value without a colon (expected: name:password)
             start --security sasl_ssl --user orders: => 1 error user orders without a password
             start --user a:b --user a:c          => 1 error user a is named twice (expected: each user once)
             demo --kills 0                       => 2 --kills: 0 (expected: 1 to 1000)

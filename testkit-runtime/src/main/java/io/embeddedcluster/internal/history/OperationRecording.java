@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -24,6 +25,9 @@ public abstract class OperationRecording<T> implements AutoCloseable {
 
     private static final long MEMORY_BYTES = 32 << 20;
 
+    /** A check needs about so much heap for each operation, and twice the operation's bytes. */
+    private static final long HEAP_BYTES_PER_OPERATION = 200;
+
     /** A killed node never answers its requests. If there are more, the oldest request is stored as unanswered. */
     static final int MAX_UNANSWERED = 100_000;
 
@@ -33,6 +37,8 @@ public abstract class OperationRecording<T> implements AutoCloseable {
     private volatile boolean isOn;
     private @Nullable SpillingLog log;
     private long lastMicros;
+    private long storedCount;
+    private long storedBytes;
 
     /** Makes a recording that is off. */
     protected OperationRecording(LongSupplier clockMicros) {
@@ -73,6 +79,8 @@ public abstract class OperationRecording<T> implements AutoCloseable {
         synchronized (this) {
             if (log != null) {
                 log.append(bytes);
+                storedCount++;
+                storedBytes += bytes.length;
             }
         }
     }
@@ -109,7 +117,7 @@ public abstract class OperationRecording<T> implements AutoCloseable {
     /**
      * Returns all operations so far, sorted by their beginning.
      *
-     * @throws IllegalStateException if some are lost
+     * @throws IncompleteHistoryException if some are lost, or if a check of them would fill the heap
      */
     public final List<T> operations() {
         List<T> operations = new ArrayList<>();
@@ -118,13 +126,35 @@ public abstract class OperationRecording<T> implements AutoCloseable {
             if (log == null) {
                 return operations;
             }
+            requireHeap();
             unanswered.values().forEach(operations::addAll);
             frames = log.frames();
         }
         Function<ByteBuffer, T> decoder = newDecoder();
-        frames.forEach(frame -> operations.add(decoder.apply(frame)));
+        try {
+            frames.forEach(frame -> operations.add(decoder.apply(frame)));
+        } catch (IllegalStateException lost) {
+            throw new IncompleteHistoryException("a part of the history is lost: " + lost.getMessage(), lost);
+        }
         operations.sort(Comparator.comparingLong(this::beginMicros));
         return operations;
+    }
+
+    /** An {@link OutOfMemoryError} could hit any thread, also a thread of the application. */
+    private void requireHeap() {
+        long neededBytes = storedCount * HEAP_BYTES_PER_OPERATION + 2 * storedBytes;
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        if (neededBytes > heapBytes / 4 * 3) {
+            throw new IncompleteHistoryException(
+                    String.format(
+                                    Locale.ROOT,
+                                    "the history has %,d operations, which need about %,d MiB of a heap of %,d MiB",
+                                    storedCount,
+                                    neededBytes >> 20,
+                                    heapBytes >> 20)
+                            + IncompleteHistoryException.REMEDY,
+                    null);
+        }
     }
 
     /** Forgets all operations that have ended. */
@@ -132,6 +162,8 @@ public abstract class OperationRecording<T> implements AutoCloseable {
         if (log != null) {
             log.close();
             log = new SpillingLog(MEMORY_BYTES);
+            storedCount = 0;
+            storedBytes = 0;
         }
     }
 

@@ -12,4 +12,9 @@ public final class HeapShare {
     public static int limit(int realBytes) {
         return (int) Math.min(realBytes, SHARE_BYTES);
     }
+
+    /** {@return the limit of a real server, or a quarter of the heap if this is less} For a node that takes one long request at a time. */
+    public static int limitOfOne(int realBytes) {
+        return (int) Math.min(realBytes, 2 * SHARE_BYTES);
+    }
 }

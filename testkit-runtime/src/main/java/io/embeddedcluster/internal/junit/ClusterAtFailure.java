@@ -81,7 +81,7 @@ public final class ClusterAtFailure extends Exception {
                 thrown.addSuppressed(report);
             }
             return thrown;
-        } catch (RuntimeException unable) {
+        } catch (RuntimeException | OutOfMemoryError unable) {
             failure.addSuppressed(unable);
             return failure;
         }

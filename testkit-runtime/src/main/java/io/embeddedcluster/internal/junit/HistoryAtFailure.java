@@ -4,11 +4,13 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.history.Hints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
 /** Tells what the history of a cluster shows about a failed test. */
@@ -29,10 +31,16 @@ final class HistoryAtFailure {
     /** @param sinceMicros when the test began; earlier findings belong to other tests of the cluster */
     static HistoryAtFailure of(ClusterHandle cluster, long sinceMicros) {
         Map<String, Finding> first = new LinkedHashMap<>();
-        cluster.recordedHistory().map(History::findings).orElse(List.of()).stream()
+        cluster.recordedHistory().stream()
+                .flatMap(HistoryAtFailure::findingsAndHints)
                 .filter(finding -> finding.endMicros() >= sinceMicros)
                 .forEach(finding -> first.putIfAbsent(finding.name(), finding));
         return new HistoryAtFailure(List.copyOf(first.values()));
+    }
+
+    private static Stream<Finding> findingsAndHints(History history) {
+        return Stream.concat(
+                history.findings().stream(), history instanceof Hints more ? more.hints().stream() : Stream.empty());
     }
 
     /** {@return the findings for the report, with the causes of the first finding; empty if there are none} */

@@ -76,7 +76,7 @@ public abstract class AdminEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public final Optional<TrustedFile> trustStore() {
+    public Optional<TrustedFile> trustStore() {
         return Optional.empty();
     }
 }

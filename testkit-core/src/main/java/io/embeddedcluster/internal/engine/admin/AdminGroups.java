@@ -48,7 +48,11 @@ public final class AdminGroups implements Groups {
 
     @Override
     public OptionalInt coordinatorOf(String groupId) {
-        return coordinators.ofGroup(groupId);
+        OptionalInt leader = coordinators.ofGroup(groupId);
+        // The test may have no right to describe the topic of the coordinators.
+        return leader.isPresent() || !admin.isClusterShared()
+                ? leader
+                : group(groupId).stream().mapToInt(GroupState::coordinator).findFirst();
     }
 
     @Override
@@ -107,6 +111,9 @@ public final class AdminGroups implements Groups {
 
     /** {@return the generation of a classic group, which only the log of its coordinator shows; 0 before the first generation} */
     private int generation(String groupId) {
+        if (admin.isClusterShared()) {
+            return 0; // this log also has the commits of other people
+        }
         return coordinators
                 .partitionOfGroup(groupId)
                 .filter(partition -> partition.leader().isPresent())

@@ -25,6 +25,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -49,7 +51,6 @@ public final class AdminTopics implements Topics {
     private static final Duration LAG_LIMIT = Duration.ofSeconds(3);
 
     private static final int NO_LEADER = -1;
-    private static final String UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
 
     private final Replicas replicas;
     private final BrokerAdmin admin;
@@ -94,16 +95,11 @@ public final class AdminTopics implements Topics {
                 .map(Leadership::highWatermark);
     }
 
-    /** {@return whether a topic may lose records if no replica in its ISR runs} */
-    public boolean allowsUncleanElections(String topic) {
+    /** {@return the configs of a topic; empty if no broker answers} */
+    public Optional<Config> config(String topic) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return admin.ask(admin.client()
-                        .describeConfigs(List.of(resource))
-                        .values()
-                        .get(resource))
-                .map(config -> config.get(UNCLEAN_ELECTIONS))
-                .filter(entry -> Boolean.parseBoolean(entry.value()))
-                .isPresent();
+        return admin.ask(
+                admin.client().describeConfigs(List.of(resource)).values().get(resource));
     }
 
     private Optional<Set<String>> names() {
@@ -245,7 +241,11 @@ public final class AdminTopics implements Topics {
         TopicPartition wanted = new TopicPartition(topic, partition);
         return Optional.ofNullable(leaders.ask(List.of(wanted)).get(wanted.toString()))
                 .filter(leadership -> leadership.epoch() >= leaderEpoch)
-                .map(leadership -> replicas.records(broker, wanted, leadership.highWatermark()));
+                .map(leadership -> replicas.records(broker, wanted, leadership.highWatermark()))
+                .flatMap(records -> leaders.logStartOffset(wanted)
+                        .map(start -> records.stream()
+                                .filter(record -> record.offset() >= start)
+                                .toList()));
     }
 
     /** Waits until the controller has admitted so many brokers. */
@@ -272,11 +272,17 @@ public final class AdminTopics implements Topics {
                 .map(topic -> new NewTopic(topic.name(), topic.partitions(), (short) topic.replicationFactor())
                         .configs(topic.config()))
                 .toList();
-        admin.change(
-                "create " + names,
-                CHANGE_LIMIT,
-                admin.client().createTopics(wanted).all());
-        created.addAll(names);
+        CreateTopicsResult result = admin.client().createTopics(wanted);
+        try {
+            admin.change("create " + names, CHANGE_LIMIT, result.all());
+        } finally {
+            // A cluster that refuses one topic still creates the others.
+            result.values().forEach((name, answer) -> {
+                if (answer.isDone() && !answer.isCompletedExceptionally()) {
+                    created.add(name);
+                }
+            });
+        }
         await("the topics " + names + " have their leaders", () -> {
             Map<String, TopicDescription> described = describe(names);
             return described.size() == names.size()

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.admin;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -44,6 +45,16 @@ public final class PartitionLeaders {
             });
         }
         return answers;
+    }
+
+    /** {@return the first offset that consumers can read; a segment can have earlier records. Empty if the leader does not answer} */
+    Optional<Long> logStartOffset(TopicPartition partition) {
+        return admin.ask(admin.client()
+                        .listOffsets(
+                                Map.of(partition, OffsetSpec.earliest()),
+                                new ListOffsetsOptions().timeoutMs(ANSWER_LIMIT_MILLIS))
+                        .partitionResult(partition))
+                .map(ListOffsetsResultInfo::offset);
     }
 
     private static int epoch(ListOffsetsResultInfo info) {

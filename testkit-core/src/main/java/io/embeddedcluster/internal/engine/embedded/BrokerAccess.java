@@ -3,13 +3,13 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClientTokens;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
+import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserCertificate;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import io.embeddedcluster.internal.kafka.login.JaasConfig;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
 import io.embeddedcluster.internal.kafka.login.Users;
 import io.embeddedcluster.internal.oauth.TokenIssuer;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +71,7 @@ record BrokerAccess(
     /** {@return the settings of a client that logs in as the first user, if a login is necessary} */
     Map<String, String> clientSettings() {
         if (!access.identifiesUsers()) {
-            return settingsWithoutUser();
+            return access.settingsWithoutUser(trustStore.map(TrustedFile::of));
         }
         Map.Entry<String, String> first = access.users().entrySet().iterator().next();
         return settings(first.getKey(), users.password(first.getKey()).orElse(first.getValue()));
@@ -83,7 +83,7 @@ record BrokerAccess(
             throw new IllegalStateException("user " + name + " cannot log in on the listener " + access.protocol()
                     + " (expected: a listener with SASL, as in cluster.listener(SASL_SSL).clientProperties(user))");
         }
-        return settings(name, password(name));
+        return settings(name, users.requirePassword(name));
     }
 
     @Override
@@ -93,44 +93,22 @@ record BrokerAccess(
                     "the users have no certificates"
                             + " (expected: security SSL or SASL_SSL, and the broker config ssl.client.auth=required or requested)");
         }
-        return mutualTls.certificate(name, password(name), kind);
-    }
-
-    private String password(String name) {
-        return users.password(name)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no user " + name + " (expected: one of " + users.names() + ")"));
+        return mutualTls.certificate(trustStore.orElseThrow().issuer(), name, users.requirePassword(name), kind);
     }
 
     private Map<String, String> settings(String name, String password) {
-        Map<String, String> settings = settingsWithoutUser();
+        Map<String, String> settings = access.settingsWithoutUser(trustStore.map(TrustedFile::of));
         if (mutualTls != null && access.showsCertificates()) {
             settings.putAll(mutualTls
-                    .certificate(name, password, UserCertificate.Kind.VALID)
+                    .certificate(trustStore.orElseThrow().issuer(), name, password, UserCertificate.Kind.VALID)
                     .clientSettings());
         }
         if (!access.needsLogin()) {
             return settings;
         }
-        settings.put("sasl.mechanism", mechanism.protocolName());
-        settings.put("sasl.jaas.config", JaasConfig.of(mechanism, name, password));
+        settings.putAll(JaasConfig.settings(mechanism, name, password));
         if (mechanism == SaslMechanism.OAUTHBEARER) {
             settings.putAll(issuer.orElseThrow().endpointSettings());
-        }
-        return settings;
-    }
-
-    private Map<String, String> settingsWithoutUser() {
-        Map<String, String> settings = new LinkedHashMap<>();
-        if (!access.isOpen()) {
-            settings.put("security.protocol", access.protocol());
-        }
-        if (access.needsTls()) {
-            trustStore.ifPresent(file -> {
-                settings.put("ssl.truststore.location", file.path());
-                settings.put("ssl.truststore.password", TrustStoreFile.PASSWORD);
-                settings.put("ssl.truststore.type", TrustStoreFile.TYPE);
-            });
         }
         return settings;
     }

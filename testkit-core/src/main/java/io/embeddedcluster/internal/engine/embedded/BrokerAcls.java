@@ -7,10 +7,8 @@ import io.embeddedcluster.internal.kafka.acl.AclStore;
 import io.embeddedcluster.internal.kafka.acl.AclText;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +16,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /** Changes the ACLs of users through a broker, as an administrator does, and waits until the brokers obey the change. */
 final class BrokerAcls implements UserAcls {
@@ -27,19 +24,6 @@ final class BrokerAcls implements UserAcls {
 
     BrokerAcls(RunningCluster cluster) {
         this.cluster = cluster;
-    }
-
-    /**
-     * Returns the ACLs that texts give to users.
-     *
-     * @param texts the key is the name of the user
-     * @param principalName returns the name under which the brokers know a user
-     * @throws IllegalArgumentException if a text is not an ACL
-     */
-    static List<Acl> parse(Map<String, List<String>> texts, UnaryOperator<String> principalName) {
-        List<Acl> acls = new ArrayList<>();
-        texts.forEach((user, its) -> its.forEach(text -> acls.addAll(AclText.parse(principalName.apply(user), text))));
-        return acls;
     }
 
     @Override
@@ -66,8 +50,7 @@ final class BrokerAcls implements UserAcls {
     public void revoke(String user, String text) {
         List<Acl> acls = AclText.parse(cluster.principalName(user), text);
         if (!present().containsAll(acls)) {
-            throw new IllegalArgumentException(
-                    "user " + user + " has no ACL \"" + text + "\" (expected: one of " + of(user) + ")");
+            throw UserAcls.missing(user, text, of(user));
         }
         change("delete ACLs", (store, done) -> store.remove(acls::contains, (error, removed) -> done.accept(error)));
         awaitBrokers("has deleted the ACLs", known -> Collections.disjoint(known, acls));

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.consistency.QuorumCheck;
 import io.embeddedcluster.internal.consistency.QuorumFindingKind;
@@ -13,7 +14,9 @@ import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.UnusedChecks;
+import io.embeddedcluster.internal.history.Hints;
 import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
@@ -35,10 +38,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The history that our brokers and quorum nodes record, and its checks. Threading: any thread but an event loop. */
-final class BrokerHistory implements KafkaHistory {
+final class BrokerHistory implements KafkaHistory, Hints {
 
     private final RunningCluster running;
     private final Recording recording;
@@ -111,44 +115,60 @@ final class BrokerHistory implements KafkaHistory {
                 .toList();
     }
 
+    @Override
+    public List<Finding> hints() {
+        List<Finding> gaps = new ArrayList<>();
+        return running.brokers().isEmpty()
+                ? List.of()
+                : withOperations(operations -> evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
+                        .map(evidence -> DeliveryCheck.hints(evidence, journal()))
+                        .orElse(List.of()));
+    }
+
     /** {@return the findings without those of effects; a partition that cannot be read does not hide the other findings} */
     private List<Finding> findingsOfClients() {
-        List<Finding> gaps = new ArrayList<>();
-        List<Finding> findings = new ArrayList<>();
-        operations(gaps).ifPresent(operations -> {
+        return withOperations(operations -> {
+            List<Finding> gaps = new ArrayList<>();
+            List<Finding> findings = new ArrayList<>();
             if (!running.brokers().isEmpty()) {
                 evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
-                        .ifPresent(evidence -> findings.addAll(DeliveryCheck.of(
-                                evidence, running.live().journal().entries())));
+                        .ifPresent(evidence -> findings.addAll(DeliveryCheck.of(evidence, journal())));
             }
-            findings.addAll(QuorumCheck.of(operations, running.live().journal().entries()));
+            findings.addAll(QuorumCheck.of(operations, journal()));
+            gaps.stream().limit(CheckResult.MAX_ANOMALIES).forEach(findings::add);
+            return findings;
         });
-        gaps.stream().limit(CheckResult.MAX_ANOMALIES).forEach(findings::add);
-        return findings;
     }
 
     /** An effect may belong to any record, so this check needs all partitions. */
     @Override
     public List<Finding> check(EffectQuestion question) {
         List<Finding> gaps = new ArrayList<>();
-        List<Finding> findings = operations(gaps)
-                .flatMap(operations -> evidence(operations, question.topics()::contains, gaps))
+        List<Finding> findings = withOperations(operations -> evidence(operations, question.topics()::contains, gaps)
                 .filter(evidence -> gaps.isEmpty())
-                .map(evidence -> EffectCheck.of(
-                        question, evidence, running.live().journal().entries(), recording.tick()))
-                .orElseGet(() -> List.of(gaps.get(0)));
+                .map(evidence -> EffectCheck.of(question, evidence, journal(), recording.tick()))
+                .orElseGet(() -> List.of(gaps.get(0))));
         latestOfEffects.put(question.list(), findings);
         return findings;
     }
 
-    /** @param gaps receives the reason if the operations cannot be read */
-    private Optional<List<KafkaOperation>> operations(List<Finding> gaps) {
+    private List<JournalEntry> journal() {
+        return running.live().journal().entries();
+    }
+
+    /** {@return the findings of a check, or the reason why the check cannot have all operations} */
+    private List<Finding> withOperations(Function<List<KafkaOperation>, List<Finding>> check) {
         requireOpen();
         try {
-            return Optional.of(recording.operations());
-        } catch (IllegalStateException lost) {
-            gaps.add(DeliveryCheck.incomplete("a part of the history is lost: " + lost.getMessage(), recording.tick()));
-            return Optional.empty();
+            return check.apply(recording.operations());
+        } catch (IncompleteHistoryException reason) {
+            return List.of(DeliveryCheck.incomplete(String.valueOf(reason.getMessage()), recording.tick()));
+        } catch (OutOfMemoryError full) {
+            // The recording only estimates the memory, and knows neither the logs nor the test's own objects. The
+            // memory is free again here.
+            return List.of(DeliveryCheck.incomplete(
+                    "the history and the logs do not fit into the heap" + IncompleteHistoryException.REMEDY,
+                    recording.tick()));
         }
     }
 

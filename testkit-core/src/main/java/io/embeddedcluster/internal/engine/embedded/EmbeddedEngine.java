@@ -27,7 +27,6 @@ import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
-import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -131,9 +130,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public Optional<TrustedFile> trustStore() {
-        return running.trustStore()
-                .map(file ->
-                        new TrustedFile(file.path(), TrustStoreFile.PASSWORD, TrustStoreFile.TYPE, file.pemPath()));
+        return running.trustStore().map(TrustedFile::of);
     }
 
     @Override

@@ -76,9 +76,10 @@ final class MutualTls {
     }
 
     /** Returns a certificate of a user, in a key store with this password. */
-    synchronized UserCertificate certificate(String user, String password, UserCertificate.Kind kind) {
+    synchronized UserCertificate certificate(
+            CertificateAuthority authority, String user, String password, UserCertificate.Kind kind) {
         String trimmed = password.trim(); // Kafka's clients trim each setting
-        KeyStoreFile file = files.computeIfAbsent(new Order(user, trimmed, kind), Order::write);
+        KeyStoreFile file = files.computeIfAbsent(new Order(user, trimmed, kind), order -> order.write(authority));
         return new UserCertificate(file.path(), trimmed, KeyStoreFile.TYPE, file.pemPath(), file.keyPemPath());
     }
 
@@ -89,10 +90,9 @@ final class MutualTls {
 
     private record Order(String user, String password, UserCertificate.Kind kind) {
 
-        KeyStoreFile write() {
-            CertificateAuthority issuer = kind == UserCertificate.Kind.OF_UNKNOWN_ISSUER
-                    ? CertificateAuthority.unknown()
-                    : CertificateAuthority.shared();
+        KeyStoreFile write(CertificateAuthority ofCluster) {
+            CertificateAuthority issuer =
+                    kind == UserCertificate.Kind.OF_UNKNOWN_ISSUER ? CertificateAuthority.unknown() : ofCluster;
             return KeyStoreFile.write(
                     issuer.issueToClient(subject(user), kind == UserCertificate.Kind.EXPIRED), password);
         }

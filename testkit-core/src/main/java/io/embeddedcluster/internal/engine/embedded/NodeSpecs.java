@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.BrokerSpec;
 import io.embeddedcluster.internal.kafka.acl.Acl;
+import io.embeddedcluster.internal.kafka.acl.AclText;
 import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
@@ -23,6 +24,7 @@ import io.embeddedcluster.internal.kafka.login.LoginRules;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
 import io.embeddedcluster.internal.kafka.login.SignedTokens;
 import io.embeddedcluster.internal.kafka.login.Users;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.oauth.TokenIssuer;
@@ -38,12 +40,12 @@ import io.embeddedcluster.internal.zookeeper.handler.EnsembleMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +57,7 @@ final class NodeSpecs {
     private final PlantedBugs bugs = new PlantedBugs();
     private final String clusterId;
     private final int firstLeader;
-    private final KafkaRelease release;
+    private final Set<Integer> brokerIds;
     private final BrokerConfigs brokerConfigs;
     private final Users users;
     private final @Nullable MutualTls mutualTls;
@@ -75,16 +77,19 @@ final class NodeSpecs {
         this.plan = plan;
         this.clusterId = clusterId(seed);
         this.firstLeader = firstLeader(plan, seed);
-        this.release = KafkaRelease.named(plan.kafkaVersion());
-        this.brokerConfigs = BrokerConfigs.of(plan.brokerIds(), withAuthorizer(release.configure(plan.brokerConfig())));
+        this.brokerIds = new ConcurrentSkipListSet<>(plan.brokerIds());
+        KafkaRelease release = KafkaRelease.named(plan.kafkaVersion());
+        this.brokerConfigs = BrokerConfigs.of(
+                        plan.brokerIds(), plan.access().withAuthorizer(release.configure(plan.brokerConfig())))
+                .in(release);
         requireUseOfPrincipalRules();
         this.mutualTls = plan.access().hasCertificates() ? new MutualTls(plan.access(), brokerConfigs.ofAdded()) : null;
         this.acls = plan.access().acls().isEmpty()
                 ? List.of()
-                : BrokerAcls.parse(plan.access().acls(), this::principalName);
+                : AclText.parseAll(plan.access().acls(), this::principalName);
         brokerConfigs.byId().values().forEach(release::check);
         this.users = new Users(plan.access().users());
-        this.mechanism = commonMechanism();
+        this.mechanism = SaslMechanism.commonTo(brokerConfigs);
         this.tokens = plan.access().hasLogin() && offersTokens() ? tokens(seed) : null;
         requireSameAuthorizer();
         this.quorumConfig = QuorumConfig.of(plan.quorumConfig());
@@ -94,14 +99,6 @@ final class NodeSpecs {
         brokerConfigs.byId().values().forEach(config -> LogConfig.validate(Map.of(), config));
         plan.topics().forEach(this::check);
         requireDistinct(plan.topics());
-    }
-
-    private Map<String, String> withAuthorizer(Map<String, String> brokerConfig) {
-        Map<String, String> configs = new LinkedHashMap<>(brokerConfig);
-        if (!plan.access().acls().isEmpty()) {
-            configs.putIfAbsent(AuthorizerConfig.CLASS_NAME, AuthorizerConfig.STANDARD);
-        }
-        return configs;
     }
 
     /** Any broker may become the controller, which obeys the requests that other brokers forward. So all brokers must check rights. */
@@ -173,10 +170,11 @@ final class NodeSpecs {
         TopicName.complaint(topic.name()).ifPresent(complaint -> {
             throw new IllegalArgumentException("topic name \"" + topic.name() + "\": " + complaint);
         });
+        Set<String> names = TopicConfig.names(brokerConfigs.ofAdded().release());
         for (String name : topic.config().keySet()) {
-            if (!TopicConfig.names().contains(name)) {
+            if (!names.contains(name)) {
                 throw new IllegalArgumentException("topic " + topic.name() + ": Unknown topic config name: " + name
-                        + " (expected: one such as " + SimilarNames.of(name, TopicConfig.names()) + ")");
+                        + " (expected: one such as " + SimilarNames.of(name, names) + ")");
             }
         }
         try {
@@ -196,18 +194,6 @@ final class NodeSpecs {
             });
             names.add(topic.name());
         }
-    }
-
-    /** {@return a mechanism that all brokers offer: OAUTHBEARER if the config names it first, or else the simplest one} */
-    private SaslMechanism commonMechanism() {
-        List<SaslMechanism> offered = new ArrayList<>(List.of(SaslMechanism.values()));
-        brokerConfigs.byId().values().forEach(config -> offered.retainAll(SaslMechanism.enabled(config)));
-        if (offered.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "sasl.enabled.mechanisms: the brokers have none in common (expected: at least one)");
-        }
-        SaslMechanism bearer = SaslMechanism.OAUTHBEARER;
-        return offered.contains(bearer) && bearer.isFirstIn(brokerConfigs.ofAdded()) ? bearer : offered.get(0);
     }
 
     private boolean offersTokens() {
@@ -294,7 +280,15 @@ final class NodeSpecs {
                         .<ZkServerAddress>map(ZkServerAddress.Node::new)
                         .toList();
         BrokerConfig config = brokerConfigs.of(id);
-        LoginRules login = plan.access().hasLogin() ? LoginRules.of(users, tokens, config, release) : LoginRules.NONE;
+        LoginRules login = plan.access().hasLogin() ? LoginRules.of(users, tokens, config) : LoginRules.NONE;
+        brokerIds.add(id);
+        List<BrokerRegistration> peers = brokerIds.stream()
+                .map(peer -> BrokerRegistration.of(
+                        peer,
+                        LiveNodes.ADDRESS,
+                        Map.of(),
+                        brokerConfigs.of(peer).rack()))
+                .toList();
         BrokerSpec spec = new BrokerSpec(
                 id,
                 LiveNodes.ADDRESS,
@@ -302,7 +296,7 @@ final class NodeSpecs {
                 config.rack(),
                 servers,
                 config,
-                release,
+                peers,
                 login,
                 clusterId);
         return new BrokerNode(host, spec, observers, new PlantedBrokerRules(bugs));

@@ -113,7 +113,7 @@ public final class RunningCluster {
     private void boot() {
         int firstLeader = specs.firstLeader();
         if (specs.quorumTakesTls() || plan.access().hasTls()) {
-            trustStore = TrustStoreFile.write();
+            trustStore = TrustStoreFile.write(live.authority());
         }
         issuer = specs.openIssuer(live.journal());
         for (int id = 1; id <= plan.quorumNodes(); id++) {

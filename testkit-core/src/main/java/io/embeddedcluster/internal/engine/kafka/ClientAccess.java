@@ -1,11 +1,15 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -135,6 +139,49 @@ public record ClientAccess(
         return names;
     }
 
+    /** {@return a new map with the settings of a client that neither logs in nor shows a certificate} */
+    public Map<String, String> settingsWithoutUser(Optional<TrustedFile> trustStore) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        if (!isOpen()) {
+            settings.put("security.protocol", protocol);
+        }
+        trustStore.filter(file -> needsTls()).ifPresent(file -> {
+            settings.put("ssl.truststore.location", file.path());
+            settings.put("ssl.truststore.password", file.password());
+            settings.put("ssl.truststore.type", file.type());
+        });
+        return settings;
+    }
+
+    /** {@return these configs of brokers, with an authorizer if users have ACLs} */
+    public Map<String, String> withAuthorizer(Map<String, String> brokerConfig) {
+        Map<String, String> configs = new LinkedHashMap<>(brokerConfig);
+        if (!acls.isEmpty()) {
+            configs.putIfAbsent(AuthorizerConfig.CLASS_NAME, AuthorizerConfig.STANDARD);
+        }
+        return configs;
+    }
+
+    /** {@return what an engine must support for this access} */
+    Set<KafkaCapability> neededCapabilities(Map<String, String> brokerConfig) {
+        Set<KafkaCapability> needed = EnumSet.noneOf(KafkaCapability.class);
+        if (!isOpen() || brokerConfig.keySet().stream().anyMatch(name -> name.endsWith(AuthorizerConfig.CLASS_NAME))) {
+            needed.add(KafkaCapability.SECURITY);
+        }
+        if (!extraListeners.isEmpty()) {
+            needed.add(KafkaCapability.EXTRA_LISTENERS);
+        }
+        if (hasCertificates) {
+            needed.add(KafkaCapability.CLIENT_CERTIFICATES);
+        }
+        if (brokerConfig.entrySet().stream()
+                .anyMatch(config -> config.getKey().endsWith("sasl.enabled.mechanisms")
+                        && config.getValue().contains("OAUTHBEARER"))) {
+            needed.add(KafkaCapability.TOKENS);
+        }
+        return needed;
+    }
+
     void requireValid() {
         if (!PROTOCOLS.contains(protocol)) {
             throw new IllegalArgumentException("security: " + protocol + " (expected: one of " + PROTOCOLS + ")");
@@ -170,5 +217,11 @@ public record ClientAccess(
             throw new IllegalArgumentException("user " + name + " without a "
                     + (name == null || name.isEmpty() ? "name" : "password") + " (expected: a name and a password)");
         }
+    }
+
+    /** Leaves out the passwords, because Spring prints the plan of a cluster if its context does not start. */
+    @Override
+    public String toString() {
+        return "ClientAccess[listeners=" + listeners() + ", users=" + users.keySet() + ", acls=" + acls + "]";
     }
 }

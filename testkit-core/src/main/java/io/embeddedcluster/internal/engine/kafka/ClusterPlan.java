@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public record ClusterPlan(
     public ClusterPlan {
         topics = List.copyOf(topics);
         brokerConfig = new LinkedHashMap<>(brokerConfig);
-        if (!quorumConnectString.isEmpty()) {
+        if (!quorumConnectString.isEmpty() && !brokerConfig.containsKey(BrokerConfigs.KRAFT_SESSION_TIMEOUT)) {
             brokerConfig.putIfAbsent(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT, OUTSIDE_SESSION_TIMEOUT_MILLIS);
         }
         brokerConfig = Collections.unmodifiableMap(brokerConfig);

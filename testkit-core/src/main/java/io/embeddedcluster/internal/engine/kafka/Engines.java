@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.history.HistorySetting;
-import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,24 +74,17 @@ public final class Engines {
             throw new IllegalArgumentException("kafkaVersion: " + plan.kafkaVersion()
                     + " (expected: none, because the servers of engine " + name + " have a version of their own)");
         }
-        if (!plan.access().isOpen() && !name.equals(EMBEDDED)) {
-            throw new IllegalArgumentException("security: " + plan.access().protocol()
-                    + " (expected: none, because only the engine " + EMBEDDED + " makes certificates and users)");
-        }
-        if (!plan.access().extraListeners().isEmpty() && !name.equals(EMBEDDED)) {
-            throw new IllegalArgumentException(
-                    "extraListeners: " + plan.access().extraListeners() + " (expected: none, because only the engine "
-                            + EMBEDDED + " has several listeners)");
-        }
-        for (String config : plan.brokerConfig().keySet()) {
-            if (config.endsWith(AuthorizerConfig.CLASS_NAME) && !name.equals(EMBEDDED)) {
-                throw new IllegalArgumentException("brokerConfig: " + config
-                        + " (expected: none, because only the engine " + EMBEDDED + " checks the rights of clients)");
-            }
-        }
         List<EngineProvider> providers = providers();
         requireKnown(settings.keySet(), settingNames(providers));
         EngineProvider provider = provider(name, providers);
+        for (KafkaCapability needed : plan.access().neededCapabilities(plan.brokerConfig())) {
+            if (!provider.capabilities().contains(needed)) {
+                throw new IllegalArgumentException("security: "
+                        + String.join(", ", plan.access().listeners())
+                        + " with these users and configs needs the capability " + needed + ", which engine " + name
+                        + " lacks (expected: another engine, or @RequiresCapability(" + needed + ") to skip the test)");
+            }
+        }
         Map<String, String> ofEngine = new HashMap<>();
         provider.settingNames()
                 .forEach(setting ->

@@ -21,4 +21,10 @@ public interface UserAcls {
      * @throws IllegalArgumentException if the user does not have all of them
      */
     void revoke(String user, String text);
+
+    /** {@return the exception of {@link #revoke}} */
+    static IllegalArgumentException missing(String user, String text, List<String> present) {
+        return new IllegalArgumentException(
+                "user " + user + " has no ACL \"" + text + "\" (expected: one of " + present + ")");
+    }
 }

@@ -28,6 +28,13 @@ public record UserCertificate(String path, String password, String type, String 
         return settings;
     }
 
+    /** Leaves out the password. */
+    @Override
+    public String toString() {
+        return "UserCertificate[path=" + path + ", type=" + type + ", pemPath=" + pemPath + ", keyPemPath=" + keyPemPath
+                + "]";
+    }
+
     /** Whether brokers accept a certificate, or why they do not. */
     public enum Kind {
         /** Brokers accept it. */

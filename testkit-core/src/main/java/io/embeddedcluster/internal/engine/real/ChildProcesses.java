@@ -40,7 +40,7 @@ final class ChildProcesses implements AutoCloseable {
     ChildProcesses() {
         try {
             folder = Files.createTempDirectory("embedded-cluster-");
-            for (Class<?> main : List.of(CleanupMain.class, KafkaMain.class)) {
+            for (Class<?> main : List.of(CleanupMain.class, KafkaMain.class, PasswordFileHandler.class)) {
                 copy(main);
             }
             cleanup = new ProcessBuilder(

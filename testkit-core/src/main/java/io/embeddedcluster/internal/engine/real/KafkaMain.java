@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The main class of the child processes. It prepares the empty disk of a KRaft server, and then starts Kafka, so that a server needs one JVM
  * and not two.
  *
- * <p>This is the only class of the testkit in these processes. It calls Kafka by reflection, because the testkit has no Kafka server on its
+ * <p>It calls Kafka by reflection, because the testkit has no Kafka server on its
  * own class path. It must have no lambda, because the build makes a class of each lambda.
  */
 public final class KafkaMain extends Thread {
@@ -21,8 +23,8 @@ public final class KafkaMain extends Thread {
     /**
      * Starts a server, and returns when the server has ended.
      *
-     * @param arguments the file for the process id, the file with the configs of the server, and the cluster id if the server is part of a
-     *     KRaft cluster
+     * @param arguments the file for the process id, the file with the configs of the server, and in a KRaft cluster its id and then its
+     *     features
      */
     public static void main(String[] arguments) throws ReflectiveOperationException, IOException {
         Files.writeString(
@@ -31,7 +33,7 @@ public final class KafkaMain extends Thread {
         new KafkaMain().start();
         String configs = arguments[1];
         if (arguments.length > 2) {
-            format(configs, arguments[2]);
+            format(configs, arguments[2], List.of(arguments).subList(3, arguments.length));
         } else {
             requireZooKeeperMode();
         }
@@ -65,11 +67,16 @@ public final class KafkaMain extends Thread {
         }
     }
 
-    private static void format(String configs, String clusterId) throws ReflectiveOperationException {
-        String[] format = {"format", "--ignore-formatted", "--cluster-id", clusterId, "--config", configs};
+    private static void format(String configs, String clusterId, List<String> features)
+            throws ReflectiveOperationException {
+        List<String> format = new ArrayList<>(
+                List.of("format", "--ignore-formatted", "--cluster-id", clusterId, "--config", configs));
+        for (String feature : features) {
+            format.addAll(List.of("--feature", feature));
+        }
         Object exitCode = Class.forName("kafka.tools.StorageTool")
                 .getMethod("execute", String[].class, PrintStream.class)
-                .invoke(null, format, System.out);
+                .invoke(null, format.toArray(new String[0]), System.out);
         if (!exitCode.equals(0)) {
             System.exit((Integer) exitCode);
         }

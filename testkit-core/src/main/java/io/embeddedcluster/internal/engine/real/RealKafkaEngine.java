@@ -6,15 +6,22 @@ import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.admin.AdminEngine;
+import io.embeddedcluster.internal.engine.admin.AdminSecurity;
 import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
+import io.embeddedcluster.internal.engine.kafka.ClientAccess;
+import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
+import io.embeddedcluster.internal.engine.kafka.TrustedFile;
+import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,7 +37,9 @@ final class RealKafkaEngine extends AdminEngine {
             NodeCapability.PAUSE,
             NodeCapability.LINK_FAULTS,
             NodeCapability.REQUEST_FAULTS,
+            NodeCapability.CERTIFICATE_FAULTS,
             NodeCapability.CHECK,
+            KafkaCapability.SECURITY,
             KafkaCapability.METADATA,
             KafkaCapability.CREATE_TOPIC,
             KafkaCapability.COMMITTED_RECORDS,
@@ -45,6 +54,10 @@ final class RealKafkaEngine extends AdminEngine {
     private final List<NodeControl> brokers = new ArrayList<>();
     private final List<QuorumNodeControl> quorum = new ArrayList<>();
     private final Controllers controllers;
+    private final ClientAccess access;
+    private final Optional<TrustStoreFile> trustStore;
+    private final AdminSecurity security;
+    private final RealUsers users;
 
     private RealKafkaEngine(String name, ServerProcesses servers, ClusterPlan plan) {
         super(
@@ -56,6 +69,14 @@ final class RealKafkaEngine extends AdminEngine {
         this.outsideQuorum = plan.quorumConnectString();
         this.servers = servers;
         this.controllers = new Controllers(admin());
+        this.access = plan.access();
+        this.trustStore = access.needsTls()
+                ? Optional.of(TrustStoreFile.write(servers.live().authority()))
+                : Optional.empty();
+        this.security = new AdminSecurity(
+                admin(),
+                () -> plan.brokerIds().stream().filter(servers::isResponsive).toList());
+        this.users = new RealUsers(access, access.settingsWithoutUser(trustStore()), servers, security);
         servers.brokers().forEach(slot -> brokers.add(new SlotControl(plan.firstBrokerId() + brokers.size(), slot)));
         servers.controllers().forEach(slot -> quorum.add(new ControllerControl(quorum.size() + 1, slot, controllers)));
     }
@@ -85,11 +106,21 @@ final class RealKafkaEngine extends AdminEngine {
         try {
             engine.topics().awaitBrokers(plan.brokers());
             engine.topics().create(plan.topics());
+            engine.addUsers();
             engine.servers.live().markUp();
             return engine;
         } catch (RuntimeException | Error problem) {
             engine.close();
             throw problem;
+        }
+    }
+
+    private void addUsers() {
+        if (access.needsLogin()) {
+            users.putAll(access.users());
+        }
+        if (!servers.security().acls().isEmpty()) {
+            security.add(servers.security().acls());
         }
     }
 
@@ -140,6 +171,26 @@ final class RealKafkaEngine extends AdminEngine {
     }
 
     @Override
+    public Optional<TrustedFile> trustStore() {
+        return trustStore.map(TrustedFile::of);
+    }
+
+    @Override
+    public Map<String, String> clientSettings() {
+        return access.needsLogin() ? users.ofFirstUser() : access.settingsWithoutUser(trustStore());
+    }
+
+    @Override
+    public Optional<ClientUsers> users() {
+        return access.needsLogin() ? Optional.of(users) : Optional.empty();
+    }
+
+    @Override
+    public Optional<UserAcls> acls() {
+        return servers.security().hasAuthorizer() ? Optional.of(security) : Optional.empty();
+    }
+
+    @Override
     public Ensemble ensemble() {
         return controllers;
     }
@@ -152,6 +203,7 @@ final class RealKafkaEngine extends AdminEngine {
     @Override
     protected void closeNodes() {
         admin().close();
+        trustStore.ifPresent(TrustStoreFile::close);
         servers.close();
     }
 }

@@ -19,11 +19,15 @@ import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.promise.RecordsCompacted;
 import io.embeddedcluster.internal.promise.RecordsDeleted;
 import io.embeddedcluster.internal.promise.UncleanLeaderElected;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -32,36 +36,46 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * Compares what real brokers have acknowledged with their files. The files also show which records a broker has deleted or compacted.
  * Nothing shows which election was unclean. So a topic that allows unclean elections may lose records in each new leader epoch.
  *
- * <p>Threading: any thread but an event loop.
+ * <p>Threading: one thread, which is no event loop.
  */
 final class RealTruth implements ClusterTruth {
 
     private final ServerProcesses servers;
     private final AdminTopics topics;
 
+    private final Map<String, TopicImage> images = new HashMap<>();
+    private final Map<String, Config> configs = new HashMap<>();
+
     RealTruth(ServerProcesses servers, AdminTopics topics) {
         this.servers = servers;
         this.topics = topics;
-        image().ifPresent(image -> image.topics().values().forEach(this::learnWhatMayBeGone));
     }
 
-    private void learnWhatMayBeGone(TopicImage topic) {
-        String id = topic.topicId().toString();
-        boolean mayLose = topics.allowsUncleanElections(topic.name());
-        for (PartitionImage partition : topic.partitions()) {
-            if (partition.hasLeader()) {
-                NodeName leader = new NodeName("broker-" + partition.leader());
-                int number = partition.partition();
-                ReplicaFiles files = servers.files(partition.leader(), topic.name() + "-" + number);
-                ledger().recordsDeleted(leader, new RecordsDeleted(id, number, files.startOffset()));
-                ledger().recordsCompacted(leader, new RecordsCompacted(id, number, files.compactedEnd()));
-                if (mayLose) {
-                    files.leaderEpochs()
-                            .forEach(epoch ->
-                                    ledger().uncleanLeaderElected(leader, new UncleanLeaderElected(id, number, epoch)));
-                }
-            }
+    /**
+     * Runs after a replica was read, because the broker goes on meanwhile. Its cleaner replaces segments first, and writes its checkpoint later.
+     * So in a compacted topic, all but the active segment may lack records.
+     */
+    private void learnWhatMayBeGone(int broker, TopicPartition partition, ReplicaFiles files) {
+        String id =
+                Objects.requireNonNull(images.get(partition.topic())).topicId().toString();
+        NodeName node = NodeName.of("broker", broker);
+        int number = partition.partition();
+        long cleanable = setting(partition, "cleanup.policy").contains("compact") ? files.activeSegmentOffset() : 0;
+        ledger().recordsDeleted(node, new RecordsDeleted(id, number, files.startOffset()));
+        ledger().recordsCompacted(node, new RecordsCompacted(id, number, Math.max(cleanable, files.compactedEnd())));
+        if (setting(partition, "unclean.leader.election.enable").equals("true")) {
+            files.leaderEpochs()
+                    .forEach(epoch -> ledger().uncleanLeaderElected(node, new UncleanLeaderElected(id, number, epoch)));
         }
+    }
+
+    private String setting(TopicPartition partition, String name) {
+        return Objects.requireNonNull(configs.get(partition.topic())).get(name).value();
+    }
+
+    @Override
+    public String uncleanElection(int leaderEpoch) {
+        return "an unclean election in leader epoch " + leaderEpoch + " or later";
     }
 
     @Override
@@ -82,14 +96,15 @@ final class RealTruth implements ClusterTruth {
     @Override
     public Optional<MetadataImage> image() {
         return topics.described().map(described -> {
-            SortedMap<String, TopicImage> images = new TreeMap<>();
-            described.forEach((name, topic) -> images.put(name, image(topic)));
+            SortedMap<String, TopicImage> present = new TreeMap<>();
+            described.forEach((name, topic) -> present.put(name, image(topic)));
+            present.forEach(images::putIfAbsent);
             return MetadataImage.of(
                     "",
                     MetadataImage.NO_CONTROLLER,
                     0,
                     new TreeMap<>(),
-                    images,
+                    present,
                     DynamicConfigs.NONE,
                     new TreeSet<>(),
                     TopicDeletions.NONE);
@@ -125,7 +140,9 @@ final class RealTruth implements ClusterTruth {
 
     @Override
     public Optional<ReplicaLog> leaderLog(int broker, TopicPartition partition) {
+        configs.computeIfAbsent(partition.topic(), name -> topics.config(name).orElse(null));
         return topics.highWatermark(partition.topic(), partition.partition())
+                .filter(end -> configs.containsKey(partition.topic()))
                 .map(end -> log(broker, partition, end))
                 .map(log -> new ReplicaLog(
                         broker,
@@ -138,7 +155,7 @@ final class RealTruth implements ClusterTruth {
 
     @Override
     public Optional<ReplicaLog> followerLog(int broker, TopicPartition partition) {
-        return servers.isResponsive(broker)
+        return servers.isResponsive(broker) && configs.containsKey(partition.topic())
                 ? Optional.of(log(
                         broker,
                         partition,
@@ -147,10 +164,10 @@ final class RealTruth implements ClusterTruth {
     }
 
     private ReplicaLog log(int broker, TopicPartition partition, long highWatermark) {
-        return ReplicaLog.of(
-                broker,
-                highWatermark,
-                LogContent.read(servers.files(broker, partition.toString()).segments()));
+        ReplicaFiles files = servers.files(broker, partition.toString());
+        ReplicaLog log = ReplicaLog.of(broker, highWatermark, LogContent.read(files.segments()), BatchContents::of);
+        learnWhatMayBeGone(broker, partition, files);
+        return log;
     }
 
     /** Controllers promise nothing to clients. */

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
@@ -35,7 +36,7 @@ final class RelayedClient implements StreamHandler {
     private final RelayedExchanges exchanges;
     private final Stream client;
     private final Stream broker;
-    private final KafkaFrameDecoder requests = new KafkaFrameDecoder(MOST_BYTES);
+    private final KafkaFrameDecoder requests = new KafkaFrameDecoder(HeapShare.limitOfOne(MOST_BYTES));
     private final KafkaFrameDecoder responses = new KafkaFrameDecoder(MOST_BYTES);
     private @Nullable RelayedRequest present;
     /** How many responses of the broker to the present request the client must not get. */

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.BrokerSpec;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
-import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.login.LoginRules;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
@@ -23,6 +23,7 @@ import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import io.embeddedcluster.internal.promise.RecordsAcknowledged;
+import io.embeddedcluster.internal.promise.SeenOnWire;
 import io.embeddedcluster.internal.promise.TopicDeletionAsked;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
 import java.nio.ByteBuffer;
@@ -40,11 +41,13 @@ final class RelayedExchanges {
     /** Produce responses do not contain the leader epoch. */
     private static final int UNKNOWN_EPOCH = -1;
 
+    private final NodeName broker;
     private final NodeObserver observer;
     private final RelayedTopics topics;
     private final RequestDispatcher refusals;
 
     RelayedExchanges(Host host, NodeObserver observer, RelayedTopics topics) {
+        this.broker = host.name();
         this.observer = observer;
         this.topics = topics;
         // This broker never starts. It only makes the responses to refused requests.
@@ -58,7 +61,7 @@ final class RelayedExchanges {
                                 null,
                                 nowhere,
                                 BrokerConfig.DEFAULTS,
-                                KafkaRelease.NEWEST,
+                                List.of(),
                                 LoginRules.NONE,
                                 ""))
                 .requests();
@@ -127,7 +130,10 @@ final class RelayedExchanges {
                                     batch.producerId(),
                                     batch.producerEpoch(),
                                     batch.baseSequence(),
-                                    request.acks())));
+                                    request.acks(),
+                                    new SeenOnWire(
+                                            topics.lastEpoch(id, partition.index(), broker),
+                                            BatchContents.of(batch)))));
                 }
             }
         }

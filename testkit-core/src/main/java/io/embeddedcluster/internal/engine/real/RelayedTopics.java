@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.RequestSubjects;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
@@ -8,6 +9,7 @@ import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import io.embeddedcluster.internal.kafka.wire.message.MetadataResponse;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -27,6 +29,7 @@ final class RelayedTopics {
 
     private final Map<Uuid, String> names = new TreeMap<>();
     private final Map<String, Uuid> ids = new TreeMap<>();
+    private final Map<List<Object>, Integer> leaderEpochs = new LinkedHashMap<>();
     private final Map<Integer, SortedSet<RequestSubject>> sessions = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Integer, SortedSet<RequestSubject>> eldest) {
@@ -43,11 +46,25 @@ final class RelayedTopics {
         return ids.getOrDefault(name, Uuid.ZERO);
     }
 
+    /** {@return the newest leader epoch in which a response has named this broker as the leader; 0 if there was no such response} */
+    int lastEpoch(Uuid topicId, int partition, NodeName broker) {
+        return Math.max(0, leaderEpochs.getOrDefault(List.of(topicId, partition, broker), 0));
+    }
+
     void learn(MetadataResponse response) {
         response.topics().forEach(topic -> {
             if (topic.name() != null && !topic.topicId().equals(Uuid.ZERO)) {
                 names.put(topic.topicId(), topic.name());
                 ids.put(topic.name(), topic.topicId());
+                topic.partitions().stream()
+                        .filter(partition -> partition.leaderId() >= 0)
+                        .forEach(partition -> leaderEpochs.merge(
+                                List.of(
+                                        topic.topicId(),
+                                        partition.partitionIndex(),
+                                        NodeName.of("broker", partition.leaderId())),
+                                partition.leaderEpoch(),
+                                Math::max));
             }
         });
     }

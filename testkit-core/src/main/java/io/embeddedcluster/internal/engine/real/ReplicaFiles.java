@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +26,8 @@ import java.util.stream.Stream;
 record ReplicaFiles(Path disk, String partition) {
 
     private static final String SEGMENT_ENDING = ".log";
+    private static final String SWAP_ENDING = ".swap";
+    private static final Duration SWAP_LIMIT = Duration.ofSeconds(30);
 
     /** {@return whether the broker has this replica} */
     boolean exist() {
@@ -30,12 +36,32 @@ record ReplicaFiles(Path disk, String partition) {
 
     /** {@return the segments, oldest first; a batch that the broker has written only in part is not included} */
     List<ByteBuffer> segments() {
-        return segmentFiles().stream().map(ReplicaFiles::completeBatches).toList();
+        return consistently(
+                files -> files.stream().map(ReplicaFiles::completeBatches).toList());
     }
 
-    private List<Path> segmentFiles() {
+    /** Repeats a read during which the broker has replaced or deleted a segment. Its cleaner removes old segments before it renames the new one. */
+    private <T> T consistently(Function<List<Path>, T> read) {
+        return Polling.ask(
+                        "the broker has replaced the segments of " + partition,
+                        SWAP_LIMIT,
+                        () -> {
+                            List<Path> before = files(SEGMENT_ENDING);
+                            boolean isSwapping = !files(SWAP_ENDING).isEmpty();
+                            T result = read.apply(before);
+                            List<Path> after = files(SEGMENT_ENDING);
+                            boolean isSame = after.size() >= before.size()
+                                    && after.subList(0, before.size()).equals(before);
+                            return isSame && !isSwapping ? Optional.of(result) : Optional.<T>empty();
+                        },
+                        Optional::isPresent)
+                .orElseThrow(() -> new EngineException(
+                        "cannot read " + partition + ": the broker has been replacing its segments for " + SWAP_LIMIT));
+    }
+
+    private List<Path> files(String ending) {
         try (Stream<Path> files = Files.list(disk.resolve(partition))) {
-            return files.filter(file -> file.toString().endsWith(SEGMENT_ENDING))
+            return files.filter(file -> file.toString().endsWith(ending))
                     .sorted()
                     .toList();
         } catch (NoSuchFileException deleted) {
@@ -80,10 +106,7 @@ record ReplicaFiles(Path disk, String partition) {
 
     /** {@return the offset of the first record that is kept} */
     long startOffset() {
-        long firstSegment = segmentFiles().stream()
-                .findFirst()
-                .map(ReplicaFiles::baseOffset)
-                .orElse(0L);
+        long firstSegment = consistently(files -> files.isEmpty() ? 0 : baseOffset(files.get(0)));
         return Math.max(firstSegment, checkpoint("log-start-offset-checkpoint").orElse(0L));
     }
 
@@ -92,9 +115,17 @@ record ReplicaFiles(Path disk, String partition) {
         return checkpoint("cleaner-offset-checkpoint").orElse(0L);
     }
 
+    /** {@return the first offset of the segment to which the broker appends} */
+    long activeSegmentOffset() {
+        return files(SEGMENT_ENDING).stream()
+                .mapToLong(ReplicaFiles::baseOffset)
+                .max()
+                .orElse(0);
+    }
+
     /** {@return the next offset to write} */
     long endOffset() {
-        List<Path> files = segmentFiles();
+        List<Path> files = files(SEGMENT_ENDING);
         if (files.isEmpty()) {
             return 0;
         }

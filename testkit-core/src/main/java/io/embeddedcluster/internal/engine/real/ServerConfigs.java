@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The configs of each server process. */
@@ -24,21 +25,25 @@ final class ServerConfigs {
     private static final int FIRST_CONTROLLER_ID = 10_000;
     private static final int MOST_REPLICAS = 3;
 
-    /** A broker in a KRaft cluster has heartbeats instead of a session in ZooKeeper. */
-    private static final String SESSION_TIMEOUT = "broker.session.timeout.ms";
+    private static final String SESSION_TIMEOUT = BrokerConfigs.KRAFT_SESSION_TIMEOUT;
+    private static final String IMBALANCE_INTERVAL = "leader.imbalance.check.interval.seconds";
+    private static final String UNCLEAN_INTERVAL = "unclean.leader.election.interval.ms";
+    private static final long HEARTBEAT_MILLIS = 200;
 
     /** These decide how fast a cluster notices and repairs something. The brokers in this JVM have similar values. */
-    private static final Map<String, String> FAST = Map.of(
-            SESSION_TIMEOUT,
-            "2000",
-            "broker.heartbeat.interval.ms",
-            "200",
-            "group.initial.rebalance.delay.ms",
-            "50",
-            "replica.high.watermark.checkpoint.interval.ms",
-            "200",
-            "replica.lag.time.max.ms",
-            "3000");
+    private static final Map<String, String> FAST = Map.ofEntries(
+            Map.entry(SESSION_TIMEOUT, "2000"),
+            Map.entry("group.consumer.heartbeat.interval.ms", "100"),
+            Map.entry("group.initial.rebalance.delay.ms", "50"),
+            Map.entry(IMBALANCE_INTERVAL, "1"),
+            Map.entry("log.flush.start.offset.checkpoint.interval.ms", "200"),
+            Map.entry("replica.high.watermark.checkpoint.interval.ms", "200"),
+            Map.entry("replica.lag.time.max.ms", "3000"),
+            Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "100"),
+            Map.entry(UNCLEAN_INTERVAL, "1000"));
+
+    /** In Kafka, these are features of the cluster, which the format of the disks sets. */
+    private static final List<String> FEATURES = List.of("eligible.leader.replicas.version", "transaction.version");
 
     /** These make a start cheap. */
     private static final Map<String, String> SMALL = Map.of(
@@ -50,6 +55,7 @@ final class ServerConfigs {
 
     private final ClusterPlan plan;
     private final BrokerConfigs brokers;
+    private final ServerSecurity security;
     private final String ensemble;
 
     /**
@@ -59,7 +65,12 @@ final class ServerConfigs {
      */
     ServerConfigs(ClusterPlan plan) {
         this.plan = plan;
-        this.brokers = BrokerConfigs.of(plan.brokerIds(), plan.brokerConfig());
+        this.brokers = BrokerConfigs.of(plan.brokerIds(), plan.access().withAuthorizer(plan.brokerConfig()));
+        if (brokers.byId().values().stream().anyMatch(config -> config.booleanValue("client.telemetry.enable"))) {
+            throw new IllegalArgumentException(
+                    "brokerConfig: client.telemetry.enable (expected: none, because real brokers need a plugin for the metrics of clients)");
+        }
+        this.security = new ServerSecurity(plan, brokers);
         this.ensemble = plan.isQuorumOutside()
                 ? OutsideEnsemble.parse(plan.quorumConnectString()).servers().stream()
                         .map(ServerConfigs::resolved)
@@ -147,15 +158,51 @@ final class ServerConfigs {
         if (!plan.isQuorumOutside() && configs.containsKey(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT)) {
             configs.put(SESSION_TIMEOUT, configs.remove(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT));
         }
+        FEATURES.forEach(configs::remove);
+        fitLimits(configs);
         return configs;
     }
 
-    private static Map<String, String> common(Server server) {
-        return Map.of(
-                "listener.security.protocol.map",
-                "CLIENTS:PLAINTEXT,PEERS:PLAINTEXT,ENGINE:PLAINTEXT,CONTROLLERS:PLAINTEXT",
-                "log.dirs",
-                server.disk().toString());
+    /** Kafka does not start with short times unless other configs allow them. Our own brokers need no such configs. */
+    private static void fitLimits(Map<String, String> configs) {
+        ToLongFunction<String> number =
+                name -> Long.parseLong(configs.getOrDefault(name, "0").strip());
+        for (String time : List.of("heartbeat.interval.ms", "session.timeout.ms")) {
+            if (configs.containsKey("group.consumer." + time)) {
+                configs.putIfAbsent("group.consumer.min." + time, "1");
+                configs.putIfAbsent(
+                        "group.consumer.max." + time,
+                        String.valueOf(Math.max(60_000, number.applyAsLong("group.consumer." + time))));
+            }
+        }
+        for (String interval : List.of(IMBALANCE_INTERVAL, UNCLEAN_INTERVAL)) {
+            configs.put(interval, String.valueOf(Math.max(1, number.applyAsLong(interval))));
+        }
+        configs.put(
+                "broker.heartbeat.interval.ms",
+                String.valueOf(Math.min(HEARTBEAT_MILLIS, 1 + number.applyAsLong(SESSION_TIMEOUT) / 4)));
+        configs.putIfAbsent(
+                "replica.fetch.wait.max.ms",
+                String.valueOf(Math.min(500, number.applyAsLong("replica.lag.time.max.ms") / 2)));
+    }
+
+    /** {@return the features that the test has set, as in {@code transaction.version=1}} */
+    List<String> features() {
+        return FEATURES.stream()
+                .filter(name -> brokers.ofAdded().explicit().containsKey(name))
+                .map(name -> name + "=" + brokers.ofAdded().intValue(name))
+                .toList();
+    }
+
+    ServerSecurity security() {
+        return security;
+    }
+
+    private Map<String, String> common(Server server) {
+        Map<String, String> configs =
+                security.configs(brokers.of(server.id()), server.disk().resolveSibling(RealUsers.FILE));
+        configs.put("log.dirs", server.disk().toString());
+        return configs;
     }
 
     private Map<String, String> onZooKeeper(Server server) {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 
 /** Writes the files that the server processes of one cluster read, and builds the commands that start them. */
@@ -70,10 +69,10 @@ final class ServerFiles {
     /**
      * Writes the configs of a server, and returns the command that starts it.
      *
-     * @param clusterId empty if the server uses ZooKeeper
+     * @param format the cluster id and the features; empty if the server uses ZooKeeper
      * @throws UncheckedIOException if the file cannot be written
      */
-    List<String> command(Server server, Map<String, String> configs, Optional<String> clusterId) {
+    List<String> command(Server server, Map<String, String> configs, List<String> format) {
         Path file = children.folder().resolve(server.name() + ".properties");
         Properties properties = new Properties();
         properties.putAll(configs);
@@ -85,7 +84,7 @@ final class ServerFiles {
         List<String> command = new ArrayList<>(java);
         command.add(children.pidFile(server.name()).toString());
         command.add(file.toString());
-        clusterId.ifPresent(command::add);
+        command.addAll(format);
         return command;
     }
 

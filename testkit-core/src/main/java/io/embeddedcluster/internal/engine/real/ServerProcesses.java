@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.PortReservation;
+import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import java.nio.file.Path;
@@ -136,6 +137,9 @@ final class ServerProcesses implements AutoCloseable {
         NodeName name = NodeName.of("broker", id);
         NodeSlot<ServerNode> slot = slot(name, plan.brokerPortBase(), id);
         brokers.add(slot);
+        if (plan.access().needsTls()) {
+            slot.useTls(0, TlsPolicy.REQUIRED);
+        }
         ServerAddress address = new ServerAddress(
                 ports(name, slot.address().getPort()),
                 ports(name, live.openProgramPort(peers)),
@@ -163,9 +167,12 @@ final class ServerProcesses implements AutoCloseable {
     private void prepareProcesses() {
         ServerFiles files = new ServerFiles(children, code);
         List<Server> voters = servers.stream().filter(Server::isController).toList();
-        Optional<String> kraftId = plan.isQuorumOutside() ? Optional.empty() : Optional.of(clusterId);
+        List<String> format = plan.isQuorumOutside()
+                ? List.of()
+                : Stream.concat(Stream.of(clusterId), configs.features().stream())
+                        .toList();
         for (Server server : servers) {
-            List<String> command = files.command(server, configs.of(server, voters), kraftId);
+            List<String> command = files.command(server, configs.of(server, voters), format);
             processes.put(server.name(), new ServerProcess(children, server.name(), command));
         }
     }
@@ -195,6 +202,15 @@ final class ServerProcesses implements AutoCloseable {
 
     private Path disk(String name) {
         return children.folder().resolve(name);
+    }
+
+    ServerSecurity security() {
+        return configs.security();
+    }
+
+    /** {@return the folder with the files of the servers} */
+    Path folder() {
+        return children.folder();
     }
 
     LiveNodes live() {

@@ -27,8 +27,10 @@ public record Acl(ResourcePattern pattern, String principal, String host, Operat
         return isAllowed ? ALLOW : DENY;
     }
 
-    boolean isFor(Caller caller) {
+    /** @param hasRanges whether the broker knows ranges of addresses */
+    boolean isFor(Caller caller, boolean hasRanges) {
         return (principal.equals(caller.principal()) || principal.equals(ANY_USER))
+                && (hasRanges || !host.contains("/"))
                 && AclHost.matches(host, caller.address());
     }
 

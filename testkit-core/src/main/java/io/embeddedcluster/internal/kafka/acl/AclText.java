@@ -3,7 +3,9 @@ package io.embeddedcluster.internal.kafka.acl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,9 @@ public final class AclText {
             "(?<deny>deny +)?(?<operations>[\\w-]+(, *[\\w-]+)*) +"
                     + "(cluster|(?<kind>topic|group|transactional[-_]id) +(?<name>\\S+))( +from +(?<host>\\S+))?",
             Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern TOPIC = Pattern.compile("[\\w.-]{1,249}|\\*");
+    private static final Pattern LIST_OR_QUOTES = Pattern.compile("[,\"']");
 
     private AclText() {}
 
@@ -34,6 +39,14 @@ public final class AclText {
         if (pattern.name().length() > 1 && pattern.name().contains(ResourcePattern.WILDCARD)) {
             throw refusal(user, text, "an asterisk only at the end of the name");
         }
+        if (pattern.kind() == ResourceKind.TOPIC
+                ? !TOPIC.matcher(pattern.name()).matches()
+                : LIST_OR_QUOTES.matcher(pattern.name()).find()) {
+            throw refusal(
+                    user,
+                    text,
+                    "the name of one " + word(pattern.kind()) + ", without quotes; write one ACL for each name");
+        }
         String host = Objects.requireNonNullElse(parts.group("host"), AclHost.ANY);
         if (!AclHost.canMatch(host)) {
             throw refusal(
@@ -50,6 +63,19 @@ public final class AclText {
             }
             acls.add(new Acl(pattern, Acl.principalOf(user), host, known.get(index), parts.group("deny") == null));
         }
+        return acls;
+    }
+
+    /**
+     * Returns the ACLs that texts give to users.
+     *
+     * @param texts the key is the name of the user
+     * @param principalName returns the name under which the brokers know a user
+     * @throws IllegalArgumentException if a text is not an ACL
+     */
+    public static List<Acl> parseAll(Map<String, List<String>> texts, UnaryOperator<String> principalName) {
+        List<Acl> acls = new ArrayList<>();
+        texts.forEach((user, its) -> its.forEach(text -> acls.addAll(parse(principalName.apply(user), text))));
         return acls;
     }
 

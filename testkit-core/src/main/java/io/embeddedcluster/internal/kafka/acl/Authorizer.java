@@ -31,12 +31,14 @@ public final class Authorizer {
     private final Supplier<List<Acl>> acls;
     private final List<String> superUsers;
     private final boolean allowsWithoutAcl;
+    private final boolean hasRanges;
     private final Map<String, Long> journaledNanos = new LinkedHashMap<>();
 
     /** Makes the authorizer of a broker with these configs. */
     public Authorizer(Host host, BrokerConfig config, Supplier<List<Acl>> acls) {
         this.host = host;
         this.acls = acls;
+        this.hasRanges = config.release().hasAclRanges();
         this.superUsers = AuthorizerConfig.superUsers(config);
         this.allowsWithoutAcl = config.booleanValue(AuthorizerConfig.ALLOW_EVERYONE);
     }
@@ -61,7 +63,7 @@ public final class Authorizer {
             for (Acl acl : acls.get()) {
                 if (acl.pattern().kind() == kind && acl.pattern().covers(name)) {
                     hasAcl = true;
-                    if (acl.decides(operation) && acl.isFor(caller)) {
+                    if (acl.decides(operation) && acl.isFor(caller, hasRanges)) {
                         if (!acl.isAllowed()) {
                             return false;
                         }
@@ -77,7 +79,7 @@ public final class Authorizer {
             List<Acl> own = acls.get().stream()
                     .filter(acl -> acl.pattern().kind() == ResourceKind.TOPIC
                             && acl.decides(Operation.WRITE)
-                            && acl.isFor(caller))
+                            && acl.isFor(caller, hasRanges))
                     .toList();
             return allows(Operation.WRITE, ResourceKind.TOPIC, UNMENTIONED_TOPIC)
                     || own.stream()

@@ -61,9 +61,11 @@ public final class BrokerConfig implements ConfigReader {
     private final SortedMap<ConfigSource, SortedMap<String, String>> set;
 
     private final ConfigValues values;
+    private final KafkaRelease release;
 
-    private BrokerConfig(SortedMap<ConfigSource, SortedMap<String, String>> set) {
+    private BrokerConfig(SortedMap<ConfigSource, SortedMap<String, String>> set, KafkaRelease release) {
         this.set = set;
+        this.release = release;
         SortedMap<String, String> all = new TreeMap<>();
         set.values().forEach(config -> config.forEach((name, text) -> all.putIfAbsent(name, text)));
         this.values = ConfigValues.of("broker", BrokerConfigDefinitions.BY_NAME, all);
@@ -75,7 +77,8 @@ public final class BrokerConfig implements ConfigReader {
      * @throws IllegalArgumentException if a name is unknown or a value is not allowed; names the first such config, and the allowed values
      */
     public static BrokerConfig of(Map<String, String> explicit) {
-        return new BrokerConfig(new TreeMap<>(Map.of(ConfigSource.STATIC_BROKER, new TreeMap<>(explicit))))
+        return new BrokerConfig(
+                        new TreeMap<>(Map.of(ConfigSource.STATIC_BROKER, new TreeMap<>(explicit))), KafkaRelease.NEWEST)
                 .with(new TreeMap<>(), new TreeMap<>());
     }
 
@@ -91,7 +94,17 @@ public final class BrokerConfig implements ConfigReader {
         ofCluster.putAll(allowed(forAll));
         next.put(ConfigSource.DYNAMIC_DEFAULT_BROKER, ofCluster);
         next.put(ConfigSource.DYNAMIC_BROKER, ofBroker);
-        return new BrokerConfig(next);
+        return new BrokerConfig(next, release);
+    }
+
+    /** {@return these configs for a broker of another release} */
+    public BrokerConfig in(KafkaRelease other) {
+        return other.equals(release) ? this : new BrokerConfig(set, other);
+    }
+
+    /** {@return the release of Kafka that clients see} */
+    public KafkaRelease release() {
+        return release;
     }
 
     /**

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  */
 public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig ofAdded) {
 
+    /** The name of {@link BrokerConfig#ZOOKEEPER_SESSION_TIMEOUT} in a KRaft cluster. A test can use either name. */
+    public static final String KRAFT_SESSION_TIMEOUT = "broker.session.timeout.ms";
+
     private static final Pattern OF_ONE = Pattern.compile("broker-([0-9]{1,3})\\.(.+)");
 
     /** The configs for the numbers of replicas of the coordinators' topics. */
@@ -34,7 +37,8 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
      *
      * @throws IllegalArgumentException if a key or value is not allowed, or if a prefix names a broker that does not exist
      */
-    public static BrokerConfigs of(List<Integer> ids, Map<String, String> config) {
+    public static BrokerConfigs of(List<Integer> ids, Map<String, String> asSet) {
+        Map<String, String> config = withOneSessionTimeout(asSet);
         Map<String, String> ofAll = new TreeMap<>(config);
         ofAll.keySet().removeIf(key -> OF_ONE.matcher(key).matches());
         SortedMap<Integer, Map<String, String>> ofEach = new TreeMap<>();
@@ -72,6 +76,18 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         return new BrokerConfigs(byId, BrokerConfig.of(ofAll));
     }
 
+    private static Map<String, String> withOneSessionTimeout(Map<String, String> asSet) {
+        Map<String, String> config = new TreeMap<>();
+        asSet.forEach((key, value) -> {
+            if (config.put(key.replace(KRAFT_SESSION_TIMEOUT, BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT), value) != null) {
+                throw new IllegalArgumentException(
+                        "brokerConfig: " + KRAFT_SESSION_TIMEOUT + " and " + BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT
+                                + " (expected: one of them, because they mean the same)");
+            }
+        });
+        return config;
+    }
+
     /** With more replicas than brokers, these topics could not be created, and no group or transaction would ever get a coordinator. */
     private static void requireEnough(int brokers, BrokerConfig config) {
         for (String name : OF_COORDINATORS) {
@@ -80,6 +96,13 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
                         + ", the number of brokers)");
             }
         }
+    }
+
+    /** {@return these configs for brokers of another release} */
+    public BrokerConfigs in(KafkaRelease release) {
+        SortedMap<Integer, BrokerConfig> changed = new TreeMap<>(byId);
+        changed.replaceAll((id, config) -> config.in(release));
+        return new BrokerConfigs(changed, ofAdded.in(release));
     }
 
     /** {@return the configs of the broker with this id} */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.config;
 
+import io.embeddedcluster.internal.config.ConfigDefinition;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,10 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * A release of Kafka, as clients see it: the APIs that its brokers offer, the highest version of each API, and the features.
+ * A release of Kafka, as clients see it: the APIs that its brokers offer, the highest version of each API, the features, and the
+ * rules that have changed since.
  *
  * <p>Threading: immutable.
  */
@@ -29,23 +34,30 @@ public final class KafkaRelease {
     private static final String ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
     private static final String TRANSACTIONS = "transaction.version";
 
+    private static final String VERIFICATION = "transaction.partition.verification.enable";
+    private static final Pattern WITH_PATCH = Pattern.compile("(\\d\\.\\d)\\.\\d{1,2}");
+
     private final String name;
     private final Map<ApiKey, Short> highestVersions;
     private final Set<ApiKey> refused;
+    private final SortedMap<String, ConfigDefinition> topicConfigs;
 
     private KafkaRelease(String name, Map<ApiKey, Short> highestVersions, Set<ApiKey> refused) {
         this.name = name;
         this.highestVersions = highestVersions;
         this.refused = refused;
+        this.topicConfigs = OlderTopicConfigs.of(name);
     }
 
     /**
      * Returns a release.
      *
-     * @param name as in {@code 3.9}; empty for the newest release
+     * @param version as in {@code 3.9} or {@code 3.9.1}; empty for the newest release
      * @throws IllegalArgumentException if the testkit does not know the release
      */
-    public static KafkaRelease named(String name) {
+    public static KafkaRelease named(String version) {
+        Matcher patched = WITH_PATCH.matcher(version);
+        String name = patched.matches() ? patched.group(1) : version;
         if (name.isEmpty() || name.equals(NEWEST.name)) {
             return NEWEST;
         }
@@ -54,7 +66,7 @@ public final class KafkaRelease {
         if (apis == null) {
             Set<String> known = new TreeSet<>(releases.stringPropertyNames());
             known.add(NEWEST.name);
-            throw new IllegalArgumentException("kafkaVersion: " + name + " (expected: one of " + known + ")");
+            throw new IllegalArgumentException("kafkaVersion: " + version + " (expected: one of " + known + ")");
         }
         Map<ApiKey, Short> highestVersions = new EnumMap<>(ApiKey.class);
         Set<ApiKey> refused = EnumSet.noneOf(ApiKey.class);
@@ -102,7 +114,24 @@ public final class KafkaRelease {
         return !isSince("4.0");
     }
 
-    private boolean isSince(String release) {
+    /**
+     * {@return whether {@code min.insync.replicas} counts at most all replicas, and the high watermark stands still while the ISR is smaller}
+     */
+    public boolean hasStrictMinIsr() {
+        return isSince("3.7");
+    }
+
+    /** {@return whether the host of an ACL can be a range of addresses; otherwise a range is a text that matches no client} */
+    public boolean hasAclRanges() {
+        return isSince("4.4");
+    }
+
+    /** {@return whether a stopped broker can get new replicas; with ZooKeeper, it is not registered} */
+    public boolean placesReplicasOnStoppedBrokers() {
+        return isSince("4.0");
+    }
+
+    boolean isSince(String release) {
         return name.compareTo(release) >= 0;
     }
 
@@ -119,6 +148,9 @@ public final class KafkaRelease {
         if (!hasFeatures()) {
             configs.putIfAbsent(TRANSACTIONS, "0");
         }
+        if (!isSince("3.6")) {
+            configs.putIfAbsent(VERIFICATION, "false");
+        }
         return configs;
     }
 
@@ -134,5 +166,25 @@ public final class KafkaRelease {
                         + " (expected: 0, because Kafka " + name + " does not have this feature)");
             }
         }
+        if (!isSince("3.6") && config.booleanValue(VERIFICATION)) {
+            throw missing(VERIFICATION);
+        }
+        for (String set : config.explicit().keySet()) {
+            String ofTopics = BrokerSynonym.topicConfigOf(set);
+            if (TopicConfigDefinitions.BY_NAME.containsKey(ofTopics)
+                    && !topicConfigs().containsKey(ofTopics)) {
+                throw missing(set);
+            }
+        }
+    }
+
+    private IllegalArgumentException missing(String config) {
+        return new IllegalArgumentException(
+                "brokerConfig: " + config + " (expected: none, because Kafka " + name + " does not have this config)");
+    }
+
+    /** {@return the definitions of the topic configs, by name} */
+    SortedMap<String, ConfigDefinition> topicConfigs() {
+        return topicConfigs;
     }
 }

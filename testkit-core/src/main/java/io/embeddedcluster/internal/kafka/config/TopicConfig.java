@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configs of one topic: its own, else those of the broker, else Kafka's defaults.
  *
- * <p>Names, types, ranges and defaults are those of Apache Kafka 4.4. {@code internal.segment.bytes} allows segments below Kafka's minimum.
+ * <p>Names, types, ranges and defaults are those of the broker's {@link KafkaRelease}. {@code internal.segment.bytes} allows segments below Kafka's minimum.
  * All names are accepted. {@link ConfigsWithoutEffect} has those without an effect, and the reasons.
  */
 public final class TopicConfig implements ConfigReader {
@@ -36,7 +36,8 @@ public final class TopicConfig implements ConfigReader {
      */
     public static TopicConfig of(Map<String, String> overrides, BrokerConfig broker) {
         SortedMap<String, Value> values = new TreeMap<>();
-        TopicConfigDefinitions.BY_NAME.values().forEach(definition -> {
+        SortedMap<String, ConfigDefinition> definitions = broker.release().topicConfigs();
+        definitions.values().forEach(definition -> {
             String own = overrides.get(definition.name());
             values.put(
                     definition.name(),
@@ -44,6 +45,12 @@ public final class TopicConfig implements ConfigReader {
                             ? new Value(own, definition.parse(own), ConfigSource.TOPIC)
                             : inherited(definition, broker));
         });
+        // A config that the release lacks has the default that changes nothing.
+        TopicConfigDefinitions.BY_NAME.forEach((name, newer) -> values.computeIfAbsent(
+                name,
+                absent -> fixed(
+                        newer,
+                        name.startsWith("message.timestamp.") ? Long.toString(Long.MAX_VALUE) : newer.defaultText())));
         return new TopicConfig(Collections.unmodifiableSortedMap(values));
     }
 
@@ -54,7 +61,7 @@ public final class TopicConfig implements ConfigReader {
      */
     public static void validate(Map<String, String> overrides, BrokerConfig broker) {
         new TreeMap<>(overrides).forEach((name, text) -> {
-            ConfigDefinition definition = TopicConfigDefinitions.BY_NAME.get(name);
+            ConfigDefinition definition = broker.release().topicConfigs().get(name);
             if (definition == null) {
                 throw new InvalidConfigException("Unknown topic config name: " + name);
             }
@@ -73,9 +80,9 @@ public final class TopicConfig implements ConfigReader {
         }
     }
 
-    /** {@return the names of all topic configs} */
-    public static Set<String> names() {
-        return TopicConfigDefinitions.BY_NAME.keySet();
+    /** {@return the names of all topic configs of a release} */
+    public static Set<String> names(KafkaRelease release) {
+        return release.topicConfigs().keySet();
     }
 
     /** {@return the definition of a config} */
@@ -91,8 +98,8 @@ public final class TopicConfig implements ConfigReader {
     /** {@return all configs as administrators see them, sorted by name} */
     public List<ConfigEntry> entries(BrokerConfig broker) {
         List<ConfigEntry> entries = new ArrayList<>();
-        values.forEach((name, value) -> {
-            ConfigDefinition definition = Objects.requireNonNull(TopicConfigDefinitions.BY_NAME.get(name));
+        broker.release().topicConfigs().forEach((name, definition) -> {
+            Value value = Objects.requireNonNull(values.get(name));
             List<ConfigEntry.Synonym> synonyms = new ArrayList<>();
             if (value.source() == ConfigSource.TOPIC) {
                 synonyms.add(new ConfigEntry.Synonym(name, String.valueOf(value.text()), ConfigSource.TOPIC));
@@ -167,6 +174,14 @@ public final class TopicConfig implements ConfigReader {
         return listValue("cleanup.policy").contains("delete");
     }
 
+    /** {@return one of the two limits for timestamps; in an older release, one config can set both} */
+    public long timestampLimitMillis(String name) {
+        long own = longValue(name);
+        return own == Long.MAX_VALUE && has(OlderTopicConfigs.TIMESTAMP_DIFFERENCE)
+                ? longValue(OlderTopicConfigs.TIMESTAMP_DIFFERENCE)
+                : own;
+    }
+
     /** {@return whether records get their timestamps from the broker's clock, not from the producer's} */
     public boolean isLogAppendTime() {
         return stringValue("message.timestamp.type").equals("LogAppendTime");
@@ -191,7 +206,10 @@ public final class TopicConfig implements ConfigReader {
                 return new Value(converted, definition.parse(converted), broker.source(synonym.name()));
             }
         }
-        String text = definition.defaultText();
+        return fixed(definition, definition.defaultText());
+    }
+
+    private static Value fixed(ConfigDefinition definition, @Nullable String text) {
         return new Value(text, text == null ? null : definition.parse(text), ConfigSource.DEFAULT);
     }
 

@@ -79,7 +79,8 @@ public final class Controller implements ZnodeStore.Listener, MetadataListener {
                 this,
                 config,
                 rules,
-                new AssignmentWriter(tree, watcher, this, config, rules, host.journal(), observer));
+                new AssignmentWriter(tree, watcher, this, config, rules, host.journal(), observer),
+                () -> Placement.of(watcher, config.get().release()));
         tree.listen(this);
         watcher.listen(this);
         registrar.whenRegistered(this::act);

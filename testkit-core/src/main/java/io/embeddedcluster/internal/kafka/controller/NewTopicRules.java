@@ -4,14 +4,12 @@ import io.embeddedcluster.internal.config.InvalidConfigException;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.log.LogConfig;
-import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.znode.TopicCreation;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,8 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Checks new topics. Error codes, their order and the messages are those of Apache Kafka 4, with one exception: a broker that is down is
- * not registered here, so it does not count for the replication factor.
+ * Checks new topics. Error codes, their order and the messages are those of Apache Kafka 4.
  */
 final class NewTopicRules {
 
@@ -60,11 +57,11 @@ final class NewTopicRules {
      *
      * @throws ApiException if the topic is not allowed
      */
-    TopicCreation check(NewTopic topic, MetadataImage image) {
-        checkName(topic.name(), image);
+    TopicCreation check(NewTopic topic, Placement brokers) {
+        checkName(topic.name(), brokers.image());
         SortedMap<String, String> settings = settings(topic);
         SortedMap<Integer, List<Integer>> replicas =
-                topic.assignments().isEmpty() ? automatic(topic, image) : manual(topic, image);
+                topic.assignments().isEmpty() ? automatic(topic, brokers) : manual(topic, brokers);
         return new TopicCreation(topic.name(), TopicIds.next(host), replicas, settings);
     }
 
@@ -114,7 +111,7 @@ final class NewTopicRules {
         return settings;
     }
 
-    private SortedMap<Integer, List<Integer>> automatic(NewTopic topic, MetadataImage image) {
+    private SortedMap<Integer, List<Integer>> automatic(NewTopic topic, Placement brokers) {
         int factor = topic.replicationFactor();
         int partitions = topic.partitionCount();
         if (factor < NewTopic.DEFAULT || factor == 0) {
@@ -128,25 +125,20 @@ final class NewTopicRules {
         }
         int actualFactor = factor == NewTopic.DEFAULT ? config.get().defaultReplicationFactor() : factor;
         int actualPartitions = partitions == NewTopic.DEFAULT ? config.get().numPartitions() : partitions;
-        Collection<BrokerRegistration> alive = image.brokers().values();
-        if (actualFactor > alive.size()) {
-            throw new ApiException(ErrorCode.INVALID_REPLICATION_FACTOR, tooFewBrokers(actualFactor, alive.size()));
+        if (actualFactor > brokers.brokerCount()) {
+            throw new ApiException(
+                    ErrorCode.INVALID_REPLICATION_FACTOR, tooFewBrokers(actualFactor, brokers.brokerCount()));
         }
-        List<BrokerRegistration> eligible = alive.stream()
-                .filter(broker -> image.isEligibleForIsr(broker.nodeId()))
-                .toList();
-        return ReplicaAssigner.random(
-                        eligible.size() >= actualFactor ? eligible : alive, host.random("replica-assignment"))
-                .assign(actualPartitions, actualFactor);
+        return brokers.assign(actualPartitions, actualFactor, host.random("replica-assignment"));
     }
 
     /** Returns Kafka's message for a replication factor that is higher than the number of brokers. */
-    static String tooFewBrokers(int factor, int alive) {
+    static String tooFewBrokers(int factor, int registered) {
         return "Unable to replicate the partition " + factor + " time(s): The target replication factor of " + factor
-                + " cannot be reached because only " + alive + " broker(s) are registered.";
+                + " cannot be reached because only " + registered + " broker(s) are registered.";
     }
 
-    private static SortedMap<Integer, List<Integer>> manual(NewTopic topic, MetadataImage image) {
+    private static SortedMap<Integer, List<Integer>> manual(NewTopic topic, Placement brokers) {
         if (topic.replicationFactor() != NewTopic.DEFAULT) {
             throw new ApiException(
                     ErrorCode.INVALID_REQUEST,
@@ -164,7 +156,7 @@ final class NewTopicRules {
             if (replicas.containsKey(partition)) {
                 throw invalidAssignment("Found multiple manual partition assignments for partition " + partition);
             }
-            checkReplicas(assignment, factor, image);
+            checkReplicas(assignment, factor, brokers);
             factor = assignment.replicas().size();
             replicas.put(partition, assignment.replicas());
         }
@@ -176,14 +168,14 @@ final class NewTopicRules {
         return replicas;
     }
 
-    private static void checkReplicas(NewTopic.Assignment assignment, int factor, MetadataImage image) {
+    private static void checkReplicas(NewTopic.Assignment assignment, int factor, Placement brokers) {
         List<Integer> nodeIds = assignment.replicas();
         if (nodeIds.isEmpty()) {
             throw invalidAssignment("The manual partition assignment includes an empty replica list.");
         }
         Integer previous = null;
         for (Integer nodeId : nodeIds.stream().sorted().toList()) {
-            if (!image.isAlive(nodeId)) {
+            if (!brokers.has(nodeId)) {
                 throw invalidAssignment("The manual partition assignment includes broker " + nodeId
                         + ", but no such broker is registered.");
             }
@@ -198,7 +190,7 @@ final class NewTopicRules {
                     + " replica(s), but this is not consistent with previous partitions, which have " + factor
                     + " replica(s).");
         }
-        if (new TreeSet<>(nodeIds).stream().noneMatch(image::isEligibleForIsr)) {
+        if (new TreeSet<>(nodeIds).stream().noneMatch(brokers.image()::isEligibleForIsr)) {
             throw invalidAssignment("All brokers specified in the manual partition assignment for partition "
                     + assignment.partition() + " are fenced or in controlled shutdown.");
         }

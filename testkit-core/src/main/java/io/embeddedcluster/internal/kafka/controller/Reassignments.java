@@ -39,6 +39,7 @@ public final class Reassignments {
     private final Supplier<BrokerConfig> config;
     private final BrokerRules rules;
     private final AssignmentWriter writer;
+    private final Supplier<Placement> brokers;
     /** The topics for which the end of a reassignment is being written. */
     private final Set<String> completing = new TreeSet<>();
 
@@ -47,7 +48,9 @@ public final class Reassignments {
             Controller controller,
             Supplier<BrokerConfig> config,
             BrokerRules rules,
-            AssignmentWriter writer) {
+            AssignmentWriter writer,
+            Supplier<Placement> brokers) {
+        this.brokers = brokers;
         this.timers = timers;
         this.controller = controller;
         this.config = config;
@@ -127,7 +130,7 @@ public final class Reassignments {
                     : ErrorCode.NO_REASSIGNMENT_IN_PROGRESS;
         }
         List<Integer> nodeIds = target.get();
-        boolean areKnown = nodeIds.stream().allMatch(id -> image.isAlive(id) || partition.isReplica(id));
+        boolean areKnown = nodeIds.stream().allMatch(id -> brokers.get().has(id) || partition.isReplica(id));
         if (nodeIds.isEmpty() || !areKnown || new TreeSet<>(nodeIds).size() < nodeIds.size()) {
             return ErrorCode.INVALID_REPLICA_ASSIGNMENT;
         }

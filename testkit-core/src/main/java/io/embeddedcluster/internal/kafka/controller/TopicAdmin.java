@@ -121,7 +121,8 @@ public final class TopicAdmin {
                     counts.remove(topic.name());
                     throw new ApiException(ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
                 }
-                TopicCreation checked = rules.check(topic, watcher.image());
+                TopicCreation checked =
+                        rules.check(topic, Placement.of(watcher, config.get().release()));
                 if (!quota.test(checked.replicas().size())) {
                     results.add(new NewTopicResult.Refused(topic.name(), QUOTA_EXCEEDED));
                     continue;

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.kafka.controller;
 
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
@@ -28,8 +29,10 @@ public final class TopicAlterer {
     private final Host host;
     private final MetadataWatcher watcher;
     private final ZnodeEditor znodes;
+    private final KafkaRelease release;
 
-    public TopicAlterer(Host host, ZnodeStore tree, MetadataWatcher watcher) {
+    public TopicAlterer(Host host, ZnodeStore tree, MetadataWatcher watcher, KafkaRelease release) {
+        this.release = release;
         this.host = host;
         this.watcher = watcher;
         this.znodes = new ZnodeEditor(tree, watcher);
@@ -52,7 +55,8 @@ public final class TopicAlterer {
             IntPredicate quota,
             Consumer<ApiError> callback) {
         MetadataImage image = watcher.image();
-        Optional<ApiError> refusal = refusal(image, topic, count, assignments);
+        Placement brokers = Placement.of(watcher, release);
+        Optional<ApiError> refusal = refusal(brokers, topic, count, assignments);
         if (refusal.isPresent()) {
             callback.accept(refusal.get());
             return;
@@ -68,8 +72,7 @@ public final class TopicAlterer {
         SortedMap<Integer, List<Integer>> before = new TreeMap<>(replicas);
         int present = replicas.size();
         List<List<Integer>> added = assignments.orElseGet(
-                () -> List.copyOf(ReplicaAssigner.random(image.brokers().values(), host.random("replica-assignment"))
-                        .assign(count - present, factor(known))
+                () -> List.copyOf(brokers.assign(count - present, factor(known), host.random("replica-assignment"))
                         .values()));
         for (int i = 0; i < added.size(); i++) {
             replicas.put(present + i, added.get(i));
@@ -97,8 +100,8 @@ public final class TopicAlterer {
     }
 
     private static Optional<ApiError> refusal(
-            MetadataImage image, String topic, int count, Optional<List<List<Integer>>> assignments) {
-        Optional<TopicImage> known = image.topic(topic);
+            Placement brokers, String topic, int count, Optional<List<List<Integer>>> assignments) {
+        Optional<TopicImage> known = brokers.image().topic(topic);
         if (known.isEmpty()) {
             return Optional.of(new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
         }
@@ -118,10 +121,9 @@ public final class TopicAlterer {
                             + " assignment(s) were specified."));
         }
         int factor = factor(known.get());
-        int alive = image.brokers().size();
-        if (assignments.isEmpty() && factor > alive) {
-            return Optional.of(
-                    new ApiError(ErrorCode.INVALID_REPLICATION_FACTOR, NewTopicRules.tooFewBrokers(factor, alive)));
+        if (assignments.isEmpty() && factor > brokers.brokerCount()) {
+            return Optional.of(new ApiError(
+                    ErrorCode.INVALID_REPLICATION_FACTOR, NewTopicRules.tooFewBrokers(factor, brokers.brokerCount())));
         }
         if (manual.stream().anyMatch(replicas -> replicas.size() != factor)) {
             return Optional.of(new ApiError(
@@ -130,13 +132,14 @@ public final class TopicAlterer {
                             + ", which the present partitions have."));
         }
         boolean namesUnknown = manual.stream()
-                .anyMatch(replicas -> replicas.isEmpty()
-                        || !image.brokers().keySet().containsAll(replicas)
+                .anyMatch(replicas -> replicas.stream().noneMatch(brokers.image()::isAlive)
+                        || !replicas.stream().allMatch(brokers::has)
                         || replicas.stream().distinct().count() < replicas.size());
         return namesUnknown
-                ? Optional.of(new ApiError(
-                        ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                        "The manual partition assignment includes an unknown broker, the same twice, or none."))
+                ? Optional.of(
+                        new ApiError(
+                                ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                                "The manual partition assignment includes an unknown broker, the same twice, or no running broker."))
                 : Optional.empty();
     }
 

@@ -62,19 +62,20 @@ public final class TopicAutoCreator {
             return meanwhile;
         }
         MetadataImage image = watcher.image();
-        Defaults defaults = Defaults.of(name, config, image.brokers().size());
+        Placement brokers = Placement.of(watcher, config.release());
+        Defaults defaults = Defaults.of(
+                name, config, image.brokers().size() + watcher.stoppedBrokers().size());
         boolean isPossible = !image.brokers().isEmpty()
                 && !image.topics().containsKey(name)
                 && !name.equals(TopicName.CLUSTER_METADATA)
                 && TopicName.colliding(name, image.topics().keySet()).isEmpty()
                 && defaults.partitionCount() <= BrokerConfig.MAX_PARTITIONS_PER_REQUEST;
-        if (isPossible && defaults.replicationFactor() > image.brokers().size()) {
-            lacksBrokers(name, defaults.replicationFactor(), image.brokers().size());
+        if (isPossible && defaults.replicationFactor() > brokers.brokerCount()) {
+            lacksBrokers(name, defaults.replicationFactor(), brokers.brokerCount());
         } else if (isPossible && !underWay.contains(name) && quota.test(defaults.partitionCount())) {
             underWay.add(name);
-            SortedMap<Integer, List<Integer>> replicas = ReplicaAssigner.random(
-                            image.brokers().values(), host.random("replica-assignment"))
-                    .assign(defaults.partitionCount(), defaults.replicationFactor());
+            SortedMap<Integer, List<Integer>> replicas = brokers.assign(
+                    defaults.partitionCount(), defaults.replicationFactor(), host.random("replica-assignment"));
             TopicCreation creation = new TopicCreation(name, TopicIds.next(host), replicas, defaults.config());
             tree.write(creation.changes(), written -> watcher.whenCaughtUp(() -> underWay.remove(name)));
         }

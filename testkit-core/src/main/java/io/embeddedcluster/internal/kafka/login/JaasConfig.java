@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.login;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /** Writes the value of {@code sasl.jaas.config} for Kafka's Java client. */
 public final class JaasConfig {
 
@@ -16,6 +19,14 @@ public final class JaasConfig {
             case OAUTHBEARER ->
                 entry("oauthbearer.OAuthBearer", option("clientId", user) + option("clientSecret", password));
         };
+    }
+
+    /** Returns the mechanism and the value of {@link #of} as settings of a client. */
+    public static Map<String, String> settings(SaslMechanism mechanism, String user, String password) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("sasl.mechanism", mechanism.protocolName());
+        settings.put("sasl.jaas.config", of(mechanism, user, password));
+        return settings;
     }
 
     /** Returns the value with which a client logs in with this access token. */

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.kafka.login;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
-import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,15 +41,15 @@ public record LoginRules(
         mechanisms = List.copyOf(mechanisms);
     }
 
-    /** Returns the rules of a broker of this release, whose clients must log in as one of the users. */
-    public static LoginRules of(Users users, @Nullable SignedTokens tokens, BrokerConfig config, KafkaRelease release) {
+    /** Returns the rules of a broker whose clients must log in as one of the users. */
+    public static LoginRules of(Users users, @Nullable SignedTokens tokens, BrokerConfig config) {
         return new LoginRules(
                 users,
                 SaslMechanism.enabled(config),
                 Duration.ofMillis(config.longValue("connections.max.reauth.ms")),
                 Duration.ofMillis(config.intValue("connection.failed.authentication.delay.ms")),
                 config.intValue("sasl.server.max.receive.size"),
-                release.acceptsRepeatedNonces(),
+                config.release().acceptsRepeatedNonces(),
                 tokens,
                 Duration.ofSeconds(config.intValue("sasl.oauthbearer.clock.skew.seconds")),
                 null);

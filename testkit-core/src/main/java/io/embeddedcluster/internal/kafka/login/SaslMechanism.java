@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.kafka.login;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -35,9 +37,19 @@ public enum SaslMechanism {
                 .toList();
     }
 
-    /** {@return whether these configs name this mechanism before all others} */
-    public boolean isFirstIn(BrokerConfig config) {
-        return config.listValue(ENABLED).indexOf(protocolName) == 0;
+    /**
+     * Returns a mechanism that all brokers offer: OAUTHBEARER if the config names it first, or else the simplest one.
+     *
+     * @throws IllegalArgumentException if there is no such mechanism
+     */
+    public static SaslMechanism commonTo(BrokerConfigs brokers) {
+        List<SaslMechanism> offered = new ArrayList<>(List.of(values()));
+        brokers.byId().values().forEach(config -> offered.retainAll(enabled(config)));
+        if (offered.isEmpty()) {
+            throw new IllegalArgumentException(ENABLED + ": the brokers have none in common (expected: at least one)");
+        }
+        boolean isBearerFirst = brokers.ofAdded().listValue(ENABLED).indexOf(OAUTHBEARER.protocolName) == 0;
+        return offered.contains(OAUTHBEARER) && isBearerFirst ? OAUTHBEARER : offered.get(0);
     }
 
     /** {@return the name in the protocol and in configs, as in {@code SCRAM-SHA-256}} */

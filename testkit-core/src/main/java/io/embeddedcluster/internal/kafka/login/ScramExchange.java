@@ -16,11 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScramExchange implements SaslExchange {
 
-    private static final Pattern FIRST = Pattern.compile(
-            "(?<header>n,(a=(?<authorization>[^,]*))?,)(?<bare>n=(?<user>[^,]+),r=(?<nonce>[^,]+)(?<extensions>.*))");
+    /** As in Kafka, a name has only characters of ASCII. A comma and an equals sign must be escaped. */
+    private static final String NAME = "(?:[\\x01-\\x7F&&[^=,]]|=2C|=3D)++";
+
+    private static final String NONCE = "[\\x21-\\x7E&&[^,]]+";
+    private static final String EXTENSION = ",[A-Za-z]+=[\\x01-\\x7F&&[^,]]+";
+    private static final Pattern FIRST = Pattern.compile("(?<header>n,(a=(?<authorization>" + NAME
+            + "))?,)(?<bare>n=(?<user>" + NAME + "),r=(?<nonce>" + NONCE + ")(?<extensions>(?:" + EXTENSION + ")*+))");
     private static final Pattern DELEGATION_TOKEN = Pattern.compile(",tokenauth=(?i:true)(,|$)");
-    private static final Pattern FINAL =
-            Pattern.compile("(?<unproven>c=(?<header>[^,]+),r=(?<nonce>[^,]+).*),p=(?<proof>[^,]+)");
+    private static final Pattern FINAL = Pattern.compile("(?<unproven>c=(?<header>[^,]+),r=(?<nonce>" + NONCE
+            + ")(?:(?!,p=)" + EXTENSION + ")*+),p=(?<proof>[^,]+)");
 
     private final LoginRules rules;
     private final ScramHash hash;

@@ -30,6 +30,17 @@ public final class Users {
         return find(name).map(User::password);
     }
 
+    /**
+     * Returns the password of a user.
+     *
+     * @throws IllegalArgumentException if there is no such user
+     */
+    public String requirePassword(String name) {
+        return password(name)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "there is no user " + name + " (expected: one of " + names() + ")"));
+    }
+
     /** Adds a user, or gives an existing user another password. */
     public void put(String name, String password) {
         all.put(name, new User(name, password));

@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.kafka.record;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,5 +27,17 @@ public record LogRecord(
     /** Keeps its own copy of the list of headers. */
     public LogRecord {
         headers = List.copyOf(headers);
+    }
+
+    /** {@return a checksum of the key and the value; the same for copies of a record} */
+    public int checksum() {
+        CRC32C checksum = new CRC32C();
+        for (ByteBuffer part : Arrays.asList(key, value)) {
+            checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, part == null ? -1 : part.remaining()));
+            if (part != null) {
+                checksum.update(part.duplicate());
+            }
+        }
+        return (int) checksum.getValue();
     }
 }

@@ -425,7 +425,9 @@ public final class LeaderReplica implements ReplicaRole {
                 least = Math.min(least, entry.getValue().endOffset());
             }
         }
-        if (least <= highWatermark || isUnderMinIsr() || rules.freezesHighWatermark(!elr.isEmpty())) {
+        if (least <= highWatermark
+                || (settings.isMinIsrStrict() && isUnderMinIsr())
+                || rules.freezesHighWatermark(!elr.isEmpty())) {
             return completeReplicated();
         }
         highWatermark = least;
@@ -461,7 +463,7 @@ public final class LeaderReplica implements ReplicaRole {
     }
 
     private int effectiveMinIsr() {
-        return Math.min(settings.minInsyncReplicas(), followers.size() + 1);
+        return settings.effectiveMinIsr(followers.size() + 1);
     }
 
     private List<ReplicaEffect> propose(List<Integer> isr) {

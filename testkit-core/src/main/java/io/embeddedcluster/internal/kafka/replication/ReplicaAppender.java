@@ -122,6 +122,16 @@ public final class ReplicaAppender {
         }
     }
 
+    /** {@return NONE if this broker leads the partition, and otherwise the error for a producer} */
+    public ErrorCode checkLeadership(TopicPartition topicPartition) {
+        HostedReplicas.Lookup lookup = replicas.lookup(topicPartition);
+        HostedReplica hosted = lookup.replicaOrNull();
+        if (hosted == null) {
+            return lookup.error();
+        }
+        return hosted.replica().leader().isPresent() ? ErrorCode.NONE : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    }
+
     /** {@return whether this broker hosts the partition, and the producer has a transaction of this epoch open there} */
     public boolean isInTransaction(TopicPartition topicPartition, long producerId, short producerEpoch) {
         HostedReplica hosted = replicas.lookup(topicPartition).replicaOrNull();

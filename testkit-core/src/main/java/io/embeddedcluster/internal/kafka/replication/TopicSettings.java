@@ -17,7 +17,9 @@ record TopicSettings(SortedMap<String, String> ofTopic, BrokerConfig ofBroker, L
     static TopicSettings of(SortedMap<String, String> ofTopic, BrokerConfig ofBroker) {
         TopicConfig config = TopicConfig.of(ofTopic, ofBroker);
         ReplicaSettings replica = new ReplicaSettings(
-                config.minInsyncReplicas(), ofBroker.replicaLagTimeMax().toMillis());
+                config.minInsyncReplicas(),
+                ofBroker.replicaLagTimeMax().toMillis(),
+                ofBroker.release().hasStrictMinIsr());
         return new TopicSettings(ofTopic, ofBroker, LogConfig.of(config, ofBroker), replica);
     }
 

@@ -40,12 +40,14 @@ public final class RequestMemory {
         /** Takes memory for a request. If there is not enough, returns false, and the connection waits. */
         boolean take(int bytes) {
             waiting.add(this);
-            if (bytes > freeBytes || waiting.iterator().next() != this) {
+            // A request that is longer than all the memory needs all of it.
+            int needed = Math.min(bytes, KafkaFrameDecoder.DEFAULT_MAX_FRAME_BYTES);
+            if (needed > freeBytes || waiting.iterator().next() != this) {
                 return false;
             }
             waiting.remove(this);
-            freeBytes -= bytes;
-            takenBytes = bytes;
+            freeBytes -= needed;
+            takenBytes = needed;
             return true;
         }
 

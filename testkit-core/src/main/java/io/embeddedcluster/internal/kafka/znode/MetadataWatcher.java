@@ -1,14 +1,18 @@
 package io.embeddedcluster.internal.kafka.znode;
 
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -33,6 +37,7 @@ public final class MetadataWatcher implements ZnodeStore.Listener {
     private final Map<String, Boolean> changed = new LinkedHashMap<>();
     private final Set<String> malformed = new TreeSet<>();
 
+    private final SortedMap<Integer, BrokerRegistration> knownBrokers = new TreeMap<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private ZnodeSnapshot snapshot = new ZnodeSnapshot();
     private boolean isLoaded;
@@ -59,6 +64,18 @@ public final class MetadataWatcher implements ZnodeStore.Listener {
     /** {@return the newest image; {@link MetadataImage#EMPTY} until everything has been read once} */
     public MetadataImage image() {
         return image;
+    }
+
+    /** Notes brokers that belong to the cluster, even if they are stopped. The znodes have only running brokers. */
+    public void remember(Collection<BrokerRegistration> brokers) {
+        brokers.forEach(broker -> knownBrokers.put(broker.nodeId(), broker));
+    }
+
+    /** {@return the brokers of the cluster that the newest image lacks, sorted by node id} */
+    public List<BrokerRegistration> stoppedBrokers() {
+        return knownBrokers.values().stream()
+                .filter(broker -> !image.isAlive(broker.nodeId()))
+                .toList();
     }
 
     /** {@return the zxid up to which the image shows all transactions; 0 before the first read} */
@@ -264,6 +281,7 @@ public final class MetadataWatcher implements ZnodeStore.Listener {
             return;
         }
         image = after;
+        remember(after.brokers().values());
         listeners.forEach(listener -> listener.imageChanged(before, after));
     }
 

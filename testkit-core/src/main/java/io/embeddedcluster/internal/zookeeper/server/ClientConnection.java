@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.zookeeper.server;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
@@ -64,7 +65,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         this.gate = gate;
         this.connections = connections;
         this.protocol = protocol;
-        this.decoder = new FrameDecoder(config.frameLimitBytes());
+        this.decoder = new FrameDecoder(HeapShare.limit(config.frameLimitBytes()));
         this.requests = protocol.queueOf(this);
         this.login = new ClientLogin(config, host.journal(), connections.statistics(), gate.peer());
         this.counters = new ConnectionCounters(connections.statistics());

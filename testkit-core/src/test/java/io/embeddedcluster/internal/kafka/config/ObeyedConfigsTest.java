@@ -23,6 +23,7 @@ class ObeyedConfigsTest {
             "BrokerConfigDefinitions.java",
             "BrokerSynonym.java",
             "ConfigsWithoutEffect.java",
+            "OlderTopicConfigs.java",
             "TopicAutoCreator.java",
             "TopicConfigDefinitions.java");
 

@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.host.simulated.SimulatedWorld;
 import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.BrokerSpec;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
-import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.login.LoginRules;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
@@ -126,7 +125,7 @@ final class BrokerWorld {
                             .<ZkServerAddress>map(ZkServerAddress.Node::new)
                             .toList(),
                     config,
-                    KafkaRelease.NEWEST,
+                    List.of(),
                     LoginRules.NONE,
                     "simulated-cluster");
             BrokerNode node = new BrokerNode(host, spec, List.of(observer), rules);

@@ -33,7 +33,7 @@ public final class FakeBroker extends MetadataBroker {
         this.tree = tree;
         producerIds = new ProducerIdAllocator(tree, nodeId);
         autoCreator = new TopicAutoCreator(host, tree, watcher(), config);
-        topicAlterer = new TopicAlterer(host, tree, watcher());
+        topicAlterer = new TopicAlterer(host, tree, watcher(), config.release());
         tree.start();
     }
 

@@ -28,6 +28,7 @@ class RefusedCommandsTest {
             kill broker-9                       => no node broker-9 (expected: one of [broker-1, broker-2, quorum-1])
             kill client                         => no node client (expected: one of [
             power-loss 1                        => no node 1 (expected: one of [
+            vanish 1                            => no node 1 (expected: one of [
             shutdown Broker-1                   => no node Broker-1 (expected: one of [
             start broker-1                      => broker-1 is running
             pause broker-0                      => no node broker-0 (expected: one of [
@@ -113,6 +114,7 @@ class RefusedCommandsTest {
             drop-response broker-1 produce topic= => choice: topic= (expected: once, or one of
             drop-response broker-1 produce once times=2 => choice: times=2 (expected: times to be chosen once only)
             serve-and-reset broker-1 produce times=0 => times: 0 (expected: 1 to 2147483647)
+            serve-and-close broker-1 produce times=0 => times: 0 (expected: 1 to 2147483647)
             crash broker-1 produce probability=2 => probability: 2.0 (expected: above 0, at most 1)
             serve-and-crash quorum-1 create session=1 => session: 1 (expected: its id
             serve-and-crash quorum-1 create path=orders => path: orders (expected: as in /orders)

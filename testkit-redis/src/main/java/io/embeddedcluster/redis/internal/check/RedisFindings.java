@@ -2,8 +2,8 @@ package io.embeddedcluster.redis.internal.check;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.history.CauseSearch;
 import io.embeddedcluster.internal.history.Excerpt;
-import io.embeddedcluster.internal.history.NearbyEvents;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.redis.internal.history.AcknowledgedWrite;
@@ -32,14 +32,14 @@ public final class RedisFindings {
     private final WriteLedger ledger;
     private final Servers servers;
     private final EventJournal journal;
-    private final NearbyEvents events;
+    private final CauseSearch causes;
 
     /** Prepares one question. */
     public RedisFindings(WriteLedger ledger, Servers servers, EventJournal journal) {
         this.ledger = ledger;
         this.servers = servers;
         this.journal = journal;
-        this.events = new NearbyEvents(journal.entries(), CAUSES);
+        this.causes = new CauseSearch(journal.entries(), CAUSES, Set.of());
     }
 
     /**
@@ -101,7 +101,7 @@ public final class RedisFindings {
                 "",
                 microsOf(write.millis()),
                 endMicros,
-                events.around(endMicros));
+                causes.of(loss.write().story(), microsOf(write.millis()), endMicros));
     }
 
     private long microsOf(long clusterMillis) {
@@ -118,6 +118,6 @@ public final class RedisFindings {
     /** {@return a finding about the present state of the servers} */
     private Finding present(String name, Finding.Status status, String story) {
         long nowMicros = journal.nowMicros();
-        return new Finding(name, status, story, "", "", nowMicros, nowMicros, events.around(nowMicros));
+        return new Finding(name, status, story, "", "", nowMicros, nowMicros, causes.of(story, 0, nowMicros));
     }
 }

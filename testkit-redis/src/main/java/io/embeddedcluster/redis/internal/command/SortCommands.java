@@ -51,10 +51,11 @@ public final class SortCommands {
     private Reply sort(Call call) {
         SortOptions options = SortOptions.of(call, isCluster);
         Optional<Value> value = call.keys().find(call.argument(1));
-        if (options.target().isPresent()
+        boolean isInScript = call.client().connection().isEmpty();
+        if ((options.target().isPresent() || isInScript)
                 && !options.isSorting()
                 && value.filter(SetValue.class::isInstance).isPresent()) {
-            // A set has no order of its own that is worth storing.
+            // A set has no order of its own that is worth storing, or that a script may rely on.
             options = options.sortedByText();
         }
         List<Bytes> elements = new ArrayList<>(value.map(SortCommands::elements).orElse(List.of()));

@@ -114,7 +114,11 @@ public final class Tracking {
             case "swapdb" -> {
                 // observed: 7.2 sends no message.
             }
-            default -> keys.forEach(key -> tell(key, source));
+            default -> {
+                // A client that has waited gets its reply first.
+                Executor when = call.waiting().isPresent() ? afterRequests : Runnable::run;
+                when.execute(() -> keys.forEach(key -> tell(key, source)));
+            }
         }
         // A script that only reads counts with the keys of its own commands.
         if (command.spec().flags().contains("readonly")

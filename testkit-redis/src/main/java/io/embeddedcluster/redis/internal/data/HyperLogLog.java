@@ -59,6 +59,15 @@ public final class HyperLogLog {
         return Optional.of(parsed);
     }
 
+    /** {@return a string without the last estimate, which {@code PFCOUNT} also changes on a replica; any other string as it is} */
+    public static Bytes withoutEstimate(Bytes string) {
+        if (string.length() < HEADER_BYTES || !string.slice(0, FORM_INDEX).equals(MAGIC)) {
+            return string;
+        }
+        return Bytes.wrap(
+                ByteBuffer.wrap(string.toArray()).putLong(ESTIMATE_INDEX, 0).array());
+    }
+
     private void readDense(Bytes bytes) {
         for (int i = 0; i < REGISTERS; i++) {
             int bit = i * REGISTER_BITS;

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.node;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.check.DataDigest;
 import io.embeddedcluster.redis.internal.check.ServerView;
+import io.embeddedcluster.redis.internal.data.HyperLogLog;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.stream.StreamEffects;
 import io.embeddedcluster.redis.internal.replication.Replication;
@@ -81,10 +82,16 @@ public final class Inspection {
         }
     }
 
+    private static List<Bytes> replicatedPart(List<Bytes> command) {
+        return command.get(0).isWord("SET")
+                ? command.stream().map(HyperLogLog::withoutEstimate).toList()
+                : StreamEffects.replicatedPart(command);
+    }
+
     private static long digest(List<List<Bytes>> commands) {
         long digest = 0;
         for (List<Bytes> command : commands) {
-            digest = digest * 31 + digest(StreamEffects.replicatedPart(command), command.get(0));
+            digest = digest * 31 + digest(replicatedPart(command), command.get(0));
         }
         return digest;
     }

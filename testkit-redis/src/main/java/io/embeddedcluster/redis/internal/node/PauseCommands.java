@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandException;
@@ -14,13 +15,15 @@ final class PauseCommands {
     private static final String[] FLAGS = {"admin", "noscript", "loading", "stale"};
 
     private final Pause pause;
-    private final Timers timers;
+    private final Host host;
+    private long endNanos;
     /** Ends the present pause. A new pause has another timer. */
     private Timers.Timer end = () -> {};
 
-    PauseCommands(Pause pause, Timers timers) {
+    PauseCommands(Pause pause, Host host) {
         this.pause = pause;
-        this.timers = timers;
+        this.host = host;
+        this.endNanos = host.clock().nanos();
     }
 
     void addTo(CommandTable table) {
@@ -42,12 +45,15 @@ final class PauseCommands {
         }
         Duration time = call.timeoutMillis(2);
         pause.begin(Pause.Reason.CLIENT, isForReads);
-        end(time);
+        // A shorter pause does not end a longer pause.
+        Duration left = Duration.ofNanos(endNanos - host.clock().nanos());
+        end(time.compareTo(left) > 0 ? time : left);
         return Reply.OK;
     }
 
     private void end(Duration time) {
         end.cancel();
-        end = timers.schedule(time, () -> pause.end(Pause.Reason.CLIENT));
+        endNanos = host.clock().nanos() + time.toNanos();
+        end = host.timers().schedule(time, () -> pause.end(Pause.Reason.CLIENT));
     }
 }

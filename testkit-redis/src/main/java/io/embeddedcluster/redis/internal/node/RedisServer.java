@@ -136,7 +136,7 @@ final class RedisServer {
         DiagnosticCommands.addTo(commands);
         new FailoverCommand(copies.replication(), pause::pauseWrites).addTo(commands);
         new MigrateCommand(host, setup.directory(), pause, cluster.isPresent(), this::deleteMoved).addTo(commands);
-        new PauseCommands(pause, host.timers()).addTo(commands);
+        new PauseCommands(pause, host).addTo(commands);
         new PersistenceCommands(copies.file()).addTo(commands);
         new PubSubCommands(subscriptions, cluster.<PubSubCommands.Cluster>map(part -> part.member()::publish))
                 .addTo(commands);
@@ -318,13 +318,13 @@ final class RedisServer {
         int database = call.client().database();
         Entry command = commands.find(call.argumentsFrom(0));
         Waiter waiter = new Waiter(call, need, reply -> {
+            // The next request of a served client runs after all waiting clients had their turn.
+            Reply sent = reply instanceof Reply.Failure ? redirection(call).orElse(reply) : reply;
+            host.execute(() -> copies.whenVisible(() -> answer.accept(sent)));
             if (!(reply instanceof Reply.Failure)) {
                 leaveEffects(database, command, call);
             }
             effects.endGroup().ifPresent(write -> copies.note(write, command, call));
-            // The next request of a served client runs after all waiting clients had their turn.
-            Reply sent = reply instanceof Reply.Failure ? redirection(call).orElse(reply) : reply;
-            host.execute(() -> copies.whenVisible(() -> answer.accept(sent)));
         });
         waiters.add(waiter);
         if (!need.time().isZero()) {

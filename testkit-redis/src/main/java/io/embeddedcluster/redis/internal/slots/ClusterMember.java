@@ -28,7 +28,7 @@ public final class ClusterMember {
 
     private static final String STATE_FILE = "nodes.conf";
 
-    /** observed: 7.0.15 needs 10 to 20 ms. */
+    /** observed: Redis needs 10 to 20 ms. */
     private static final Duration WAKING_TIME = Duration.ofMillis(10);
 
     private final Host host;

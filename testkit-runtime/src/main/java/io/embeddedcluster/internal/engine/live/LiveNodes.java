@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.live.CertificateAuthority;
 import io.embeddedcluster.internal.host.live.LiveCluster;
 import io.embeddedcluster.internal.host.live.LiveMachine;
 import io.embeddedcluster.internal.host.live.ProgramPort;
@@ -188,6 +189,11 @@ public final class LiveNodes implements AutoCloseable {
     /** {@return the links between the nodes} */
     public Fabric fabric() {
         return machines.fabric();
+    }
+
+    /** {@return the authority that issues the certificates of this cluster} */
+    public CertificateAuthority authority() {
+        return machines.authority();
     }
 
     /** {@return the journal of this cluster} */

@@ -21,7 +21,7 @@ final class MachineCertificates implements Certificates {
 
     @Override
     public Disturbance renew(String node) {
-        return show(slotWithTls(node), ServerCertificate.renewed());
+        return show(slotWithTls(node), ServerCertificate.valid(live.authority()));
     }
 
     private NodeSlot<?> slotWithTls(String node) {
@@ -38,12 +38,12 @@ final class MachineCertificates implements Certificates {
         return Disturbance.of(certificate::timesShown, () -> slot.withdraw(certificate));
     }
 
-    private static ServerCertificate certificate(CertificateFlaw flaw) {
+    private ServerCertificate certificate(CertificateFlaw flaw) {
         if (flaw instanceof CertificateFlaw.OtherHost other) {
-            return ServerCertificate.ofHost(other.host());
+            return ServerCertificate.ofHost(live.authority(), other.host());
         }
         return flaw instanceof CertificateFlaw.Expired
-                ? ServerCertificate.expired()
-                : ServerCertificate.ofUnknownIssuer();
+                ? ServerCertificate.expired(live.authority())
+                : ServerCertificate.ofUnknownIssuer(live.authority());
     }
 }

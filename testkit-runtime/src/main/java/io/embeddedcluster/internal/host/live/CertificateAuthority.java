@@ -11,7 +11,9 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.RSAKeyGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Issues TLS certificates for the servers of this JVM, and for their clients.
+ * Issues TLS certificates for the servers of one cluster, and for their clients.
  *
  * <p>The JDK has no public API that creates certificates. Not modelled: revocation. Threading: any thread.
  *
@@ -47,8 +49,6 @@ public final class CertificateAuthority {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
 
-    private static final CertificateAuthority SHARED = new CertificateAuthority("Embedded Cluster Testkit CA");
-
     private final byte[] name;
     private final AtomicLong serials = new AtomicLong();
     private final PrivateKey key;
@@ -73,9 +73,9 @@ public final class CertificateAuthority {
         }
     }
 
-    /** {@return the authority of this JVM, which clients and nodes trust} */
-    public static CertificateAuthority shared() {
-        return SHARED;
+    /** {@return a new authority for the nodes and clients of one cluster} */
+    static CertificateAuthority ofCluster() {
+        return new CertificateAuthority("Embedded Cluster Testkit CA");
     }
 
     /** Returns a new authority that neither clients nor nodes trust. */
@@ -97,27 +97,35 @@ public final class CertificateAuthority {
      * @param isExpired whether the certificate is no longer valid
      */
     public Issued issue(String host, boolean isExpired) {
+        return issue(host, isExpired, keys());
+    }
+
+    /** Issues the same with an RSA key, for clients that have only cipher suites with RSA. */
+    Issued issueWithRsa(String host, boolean isExpired) {
+        return issue(host, isExpired, Rsa.KEYS);
+    }
+
+    private Issued issue(String host, boolean isExpired, KeyPair owner) {
         List<byte[]> names = new ArrayList<>(List.of(Der.implicit(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII))));
         if (host.equals(LOCAL_HOST)) {
             names.add(Der.implicit(IP_ADDRESS, new byte[] {127, 0, 0, 1}));
             names.add(Der.implicit(IP_ADDRESS, ipv6Loopback()));
         }
         byte[] hosts = extension(SUBJECT_ALTERNATIVE_NAME, Der.sequence(names.toArray(byte[][]::new)));
-        return issue(name(host), Der.sequence(issuerExtension(), hosts), isExpired);
+        return issue(name(host), Der.sequence(issuerExtension(), hosts), isExpired, owner);
     }
 
     /** Issues the certificate of a client with this name. */
     public Issued issueToClient(X500Principal subject, boolean isExpired) {
-        return issue(subject.getEncoded(), Der.sequence(issuerExtension()), isExpired);
+        return issue(subject.getEncoded(), Der.sequence(issuerExtension()), isExpired, keys());
     }
 
     private byte[] issuerExtension() {
         return extension(AUTHORITY_KEY_IDENTIFIER, Der.sequence(Der.implicit(0, keyIdentifier)));
     }
 
-    private Issued issue(byte[] subject, byte[] extensions, boolean isExpired) {
+    private Issued issue(byte[] subject, byte[] extensions, boolean isExpired, KeyPair owner) {
         try {
-            KeyPair owner = keys();
             Instant end = isExpired ? now().minus(MARGIN) : now().plus(LIFE);
             return new Issued(
                     owner.getPrivate(), certificate(subject, owner.getPublic(), extensions, end), certificate);
@@ -136,10 +144,18 @@ public final class CertificateAuthority {
         return address;
     }
 
-    private static KeyPair keys() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
-        return generator.generateKeyPair();
+    private static KeyPair keys() {
+        return keys("EC", new ECGenParameterSpec("secp256r1"));
+    }
+
+    private static KeyPair keys(String algorithm, AlgorithmParameterSpec parameters) {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            generator.initialize(parameters);
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK cannot make " + algorithm + " keys", e);
+        }
     }
 
     // RFC 7093, section 2: any digest of the key is allowed.
@@ -181,5 +197,10 @@ public final class CertificateAuthority {
     /** {@return the certificate that clients must trust} */
     X509Certificate certificate() {
         return certificate;
+    }
+
+    /** Such a key takes some tenths of a second. So a JVM makes only one, when a client first needs it. */
+    private static final class Rsa {
+        private static final KeyPair KEYS = keys("RSA", new RSAKeyGenParameterSpec(2_048, RSAKeyGenParameterSpec.F4));
     }
 }

@@ -40,6 +40,9 @@ public final class LiveCluster implements AutoCloseable {
     private final Map<NodeName, LiveMachine> machines = new ConcurrentSkipListMap<>();
     private final Set<Throwable> defects = new LinkedHashSet<>();
     private final Sockets programSockets = new Sockets();
+    private final Object tlsLock = new Object();
+    private @Nullable CertificateAuthority authority;
+    private @Nullable ServerCertificate certificate;
     private boolean closed;
 
     /**
@@ -95,6 +98,26 @@ public final class LiveCluster implements AutoCloseable {
             throw new IllegalStateException("the cluster is closed");
         }
         return PortReservation.take(name.value(), bindAddress, port);
+    }
+
+    /** {@return the authority that the nodes and clients of this cluster trust, and no others} */
+    public CertificateAuthority authority() {
+        synchronized (tlsLock) {
+            if (authority == null) {
+                authority = CertificateAuthority.ofCluster();
+            }
+            return authority;
+        }
+    }
+
+    /** {@return the certificate of all nodes without a fault} */
+    ServerCertificate certificate() {
+        synchronized (tlsLock) {
+            if (certificate == null) {
+                certificate = ServerCertificate.valid(authority());
+            }
+            return certificate;
+        }
     }
 
     /** {@return the links between the machines} */

@@ -63,7 +63,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
      * @param portIndex the position of the port in {@link #addresses()}
      */
     public void useTls(int portIndex, TlsPolicy policy) {
-        certificates.add(ServerCertificate.valid());
+        certificates.add(cluster.certificate());
         tls.put(ports.get(portIndex), policy);
     }
 
@@ -83,7 +83,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
     }
 
     ServerCertificate certificate() {
-        ServerCertificate last = ServerCertificate.valid();
+        ServerCertificate last = cluster.certificate();
         for (ServerCertificate certificate : certificates) {
             last = certificate;
         }

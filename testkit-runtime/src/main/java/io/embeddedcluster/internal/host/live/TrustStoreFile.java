@@ -19,23 +19,25 @@ public final class TrustStoreFile implements AutoCloseable {
     /** For clients that demand a password. The Java key store contains nothing secret, and opens with any password. */
     public static final String PASSWORD = "changeit";
 
+    private final CertificateAuthority issuer;
     private final Path path;
     private final Path pemPath;
 
-    private TrustStoreFile(Path path, Path pemPath) {
+    private TrustStoreFile(CertificateAuthority issuer, Path path, Path pemPath) {
+        this.issuer = issuer;
         this.path = path;
         this.pemPath = pemPath;
     }
 
     /** Writes both files into the directory for temporary files. */
-    public static TrustStoreFile write() {
+    public static TrustStoreFile write(CertificateAuthority issuer) {
         try {
-            X509Certificate authority = CertificateAuthority.shared().certificate();
+            X509Certificate authority = issuer.certificate();
             Path path = temporaryFile(".p12");
             Files.write(path, OpenTrustStore.of("embedded-cluster-ca", authority));
             Path pemPath = temporaryFile(".pem");
             Files.writeString(pemPath, Der.pem("CERTIFICATE", authority.getEncoded()));
-            return new TrustStoreFile(path, pemPath);
+            return new TrustStoreFile(issuer, path, pemPath);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK cannot write a trust store", e);
         } catch (IOException e) {
@@ -47,6 +49,11 @@ public final class TrustStoreFile implements AutoCloseable {
         Path path = Files.createTempFile("embedded-cluster-trust", suffix);
         path.toFile().deleteOnExit();
         return path;
+    }
+
+    /** {@return the authority whose certificate the files have} */
+    public CertificateAuthority issuer() {
+        return issuer;
     }
 
     /** {@return the path of the Java key store} */

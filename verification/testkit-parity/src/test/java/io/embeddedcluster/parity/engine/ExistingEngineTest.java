@@ -150,6 +150,16 @@ class ExistingEngineTest {
     }
 
     @Test
+    void aRefusedTopicLeavesNoOtherTopicBehind() throws Exception {
+        assertThatThrownBy(existing(PASSWORD).topic("orders", 1).topic("ledger", 1)::start)
+                .hasMessageContaining("already exists");
+
+        try (Admin others = Admin.create(client(PASSWORD))) {
+            assertThat(others.listTopics().names().get()).containsExactly("ledger");
+        }
+    }
+
+    @Test
     void messageSaysThatTheLoginIsRefused() throws Exception {
         ClusterBuilder builder = existing("wrong");
         assertThatThrownBy(builder::start)

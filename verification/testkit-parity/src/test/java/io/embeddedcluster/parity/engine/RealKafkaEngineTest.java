@@ -45,6 +45,11 @@ class RealKafkaEngineTest {
         producer.send(new ProducerRecord<>("orders", "a hat")).get();
         leader.start();
         cluster.await().topic("orders").isFullyInSync();
+        int preferred = cluster.topic("orders").partition(0).replicas().get(0).broker();
+        cluster.await()
+                .until(
+                        "the preferred replica leads",
+                        () -> cluster.leaderOf("orders", 0).id() == preferred);
 
         assertThat(cluster.records("orders"))
                 .extracting(CommittedRecord::valueText)

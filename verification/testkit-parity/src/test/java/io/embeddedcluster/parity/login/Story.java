@@ -39,6 +39,13 @@ enum Story {
     UNKNOWN_MECHANISM(client -> client.handshake(1, "GSSAPI").handshake(1, "PLAIN")),
     MECHANISM_THAT_IS_NOT_ENABLED(client -> client.handshake(1, "SCRAM-SHA-512")),
     SCRAM_UNKNOWN_USER(client -> client.handshake(1, "SCRAM-SHA-256").token("n,,n=nobody,r=abc")),
+    SCRAM_NAME_OUTSIDE_OF_ASCII(client -> client.scram("jürgen", PASSWORD).gets("invalid credentials")),
+    SCRAM_UNESCAPED_EQUALS_SIGN(client ->
+            client.handshake(1, "SCRAM-SHA-256").step("n,,n=a=b,r=abc").gets("error 58")),
+    SCRAM_MALFORMED_EXTENSION(client ->
+            client.handshake(1, "SCRAM-SHA-256").step("n,,n=orders,r=abc,junk").gets("error 58")),
+    SCRAM_NONCE_WITH_A_SPACE(client ->
+            client.handshake(1, "SCRAM-SHA-256").step("n,,n=orders,r=a c").gets("error 58")),
     SCRAM_NO_MESSAGE(client -> client.handshake(1, "SCRAM-SHA-256").token("hello")),
     SCRAM_CHANNEL_BINDING(client -> client.handshake(1, "SCRAM-SHA-256").token("y,,n=nobody,r=abc")),
     REQUEST_BEFORE_LOGIN(RawClient::groups),

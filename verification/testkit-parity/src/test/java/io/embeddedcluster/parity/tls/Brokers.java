@@ -6,6 +6,7 @@ import io.embeddedcluster.TrustStore;
 import io.embeddedcluster.fault.CertificateFaults;
 import io.embeddedcluster.internal.host.live.CertificateAuthority;
 import io.embeddedcluster.internal.host.live.KeyStoreFile;
+import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import io.embeddedcluster.parity.fixture.RealKraft;
 import java.io.IOException;
 import java.net.BindException;
@@ -39,8 +40,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.awaitility.Awaitility;
 
 /**
- * One real broker with a listener for each {@link Port}, and one of our clusters for each. All of them have certificates of the same
- * authority. A client learns its principal from the topics that it sees: each principal may describe one topic, and ANONYMOUS sees all.
+ * One real broker with a listener for each {@link Port}, and one of our clusters for each. Each listener trusts the clients of its
+ * cluster. A client learns its principal from the topics that it sees: each principal may describe one topic, and ANONYMOUS sees all.
  */
 final class Brokers implements AutoCloseable {
 
@@ -59,6 +60,8 @@ final class Brokers implements AutoCloseable {
             "super.users", "User:ANONYMOUS;User:admin;User:CN=admin");
 
     private final Map<Port, Cluster> ours = new EnumMap<>(Port.class);
+    private final CertificateAuthority realAuthority = CertificateAuthority.unknown();
+    private final TrustStoreFile realTrust = TrustStoreFile.write(realAuthority);
     private final List<KeyStoreFile> keyStores = new ArrayList<>();
     /** One for each listener, and the last one for the controller. */
     private final List<Integer> realPorts = freePorts(Port.values().length + 1);
@@ -66,13 +69,11 @@ final class Brokers implements AutoCloseable {
     private final RealKraft real;
 
     Brokers(Path directory) throws Exception {
-        ours.put(Port.REQUIRED, start(Port.REQUIRED));
-        real = RealKraft.launch(directory, 1, List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), realConfigs());
         for (Port port : Port.values()) {
-            if (port != Port.REQUIRED) {
-                ours.put(port, start(port));
-            }
+            ours.put(port, start(port));
         }
+        real = RealKraft.launch(directory, 1, List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), realConfigs());
+
         certificate(Port.EXPIRED).expired();
         certificate(Port.OTHER_HOST).ofHost(Port.FOREIGN_HOST);
         certificate(Port.UNKNOWN_ISSUER).ofUnknownIssuer();
@@ -118,7 +119,7 @@ final class Brokers implements AutoCloseable {
     private Map<String, String> realConfigs() {
         String controller = "127.0.0.1:" + realPorts.get(Port.values().length);
         String listeners = ofEachPort(port -> port + "://" + realAddress(port));
-        TrustStore trusted = ours(Port.REQUIRED).trustStore();
+
         Map<String, String> configs = new TreeMap<>(AUTHORIZER);
         configs.put("listeners", listeners + ",CONTROLLER://" + controller);
         configs.put("advertised.listeners", listeners);
@@ -128,12 +129,12 @@ final class Brokers implements AutoCloseable {
                 ofEachPort(port -> port + ":" + port.protocol) + ",CONTROLLER:PLAINTEXT");
         configs.put("sasl.enabled.mechanisms", "PLAIN");
         configs.put("ssl.keystore.password", PASSWORD);
-        configs.put("ssl.truststore.location", trusted.path());
-        configs.put("ssl.truststore.password", trusted.password());
-        configs.put("ssl.truststore.type", trusted.type());
+        configs.put("ssl.truststore.password", TrustStoreFile.PASSWORD);
+        configs.put("ssl.truststore.type", TrustStoreFile.TYPE);
         for (Port port : Port.values()) {
             port.configs.forEach((name, value) -> configs.put(port.config(name), value));
             configs.put(port.config("ssl.keystore.location"), newKeyStore(port));
+            configs.put(port.config("ssl.truststore.location"), trustStore(port).path());
             configs.put(
                     port.config("plain.sasl.jaas.config"),
                     "org.apache.kafka.common.security.plain.PlainLoginModule required user_shop=\"secret\";");
@@ -146,8 +147,7 @@ final class Brokers implements AutoCloseable {
     }
 
     private String newKeyStore(Port port) {
-        CertificateAuthority issuer =
-                port == Port.UNKNOWN_ISSUER ? CertificateAuthority.unknown() : CertificateAuthority.shared();
+        CertificateAuthority issuer = port == Port.UNKNOWN_ISSUER ? CertificateAuthority.unknown() : realAuthority;
         String host = port == Port.OTHER_HOST ? Port.FOREIGN_HOST : CertificateAuthority.LOCAL_HOST;
         KeyStoreFile file = KeyStoreFile.write(issuer.issue(host, port == Port.EXPIRED), PASSWORD);
         keyStores.add(file);
@@ -169,6 +169,15 @@ final class Brokers implements AutoCloseable {
 
     Cluster ours(Port port) {
         return ours.get(port);
+    }
+
+    /** {@return what the clients of one of our clusters trust; that of another cluster if the port has no TLS} */
+    TrustStore trustStore(Port port) {
+        return ours(ours(port).takesTls() ? port : Port.TLS).trustStore();
+    }
+
+    String realTrustStore() {
+        return realTrust.path();
     }
 
     CertificateFaults certificate(Port port) {
@@ -202,5 +211,6 @@ final class Brokers implements AutoCloseable {
         real.close();
         ours.values().forEach(Cluster::close);
         keyStores.forEach(KeyStoreFile::close);
+        realTrust.close();
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.ClientCertificate;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.TrustStore;
 import io.embeddedcluster.Users;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -90,13 +90,16 @@ class TlsParityTest {
     void aClientMeetsTheSame(
             Port port, String protocol, String certificate, String setting, String outcome, String journal)
             throws Exception {
-        Properties client = client(protocol, certificate, setting);
+        Properties client = client(port, protocol, certificate, setting);
         Cluster ours = brokers.ours(port);
         int earlierEntries = ours.journal().entries().size();
         ListTopicsOptions limit = new ListTopicsOptions()
                 .timeoutMs(outcome.equals("TimeoutException") ? NO_ANSWER_MILLIS : ANSWER_TIMEOUT_MILLIS);
-        try (Admin atOurs = admin(client, ours.bootstrapServers());
-                Admin atReal = admin(client, brokers.realAddress(port))) {
+        try (Admin atOurs = admin(
+                        client,
+                        ours.bootstrapServers(),
+                        brokers.trustStore(port).path());
+                Admin atReal = admin(client, brokers.realAddress(port), brokers.realTrustStore())) {
             KafkaFuture<Set<String>> ofOurs = atOurs.listTopics(limit).names();
             KafkaFuture<Set<String>> ofReal = atReal.listTopics(limit).names();
 
@@ -107,18 +110,16 @@ class TlsParityTest {
         }
     }
 
-    private static Properties client(String protocol, String certificate, String setting) {
-        TrustStore trusted = brokers.ours(Port.REQUIRED).trustStore();
+    private static Properties client(Port port, String protocol, String certificate, String setting) {
         Properties client = new Properties();
         client.setProperty("security.protocol", protocol);
-        client.setProperty("ssl.truststore.location", trusted.path());
-        client.setProperty("ssl.truststore.password", trusted.password());
+        client.setProperty("ssl.truststore.password", TrustStoreFile.PASSWORD);
         client.setProperty("sasl.mechanism", "PLAIN");
         client.setProperty(
                 "sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required username=shop password=secret;");
         if (certificate != null) {
-            client.putAll(certificate(certificate).kafkaProperties());
+            client.putAll(certificate(port, certificate).kafkaProperties());
         }
         if (setting != null) {
             String[] parts = setting.split("=", 2);
@@ -127,8 +128,9 @@ class TlsParityTest {
         return client;
     }
 
-    private static ClientCertificate certificate(String name) {
-        Users users = brokers.ours(Port.REQUIRED).users();
+    private static ClientCertificate certificate(Port port, String name) {
+        Users users =
+                brokers.ours(port.asksForCertificates() ? port : Port.REQUIRED).users();
         return switch (name) {
             case "alice" -> users.certificate(Brokers.ALICE);
             case "expired" -> users.expiredCertificate("shop");
@@ -137,10 +139,11 @@ class TlsParityTest {
         };
     }
 
-    private static Admin admin(Properties client, String address) {
+    private static Admin admin(Properties client, String address, String trustStore) {
         Properties properties = new Properties();
         properties.putAll(client);
         properties.setProperty("bootstrap.servers", address);
+        properties.setProperty("ssl.truststore.location", trustStore);
         return Admin.create(properties);
     }
 
@@ -184,12 +187,14 @@ class TlsParityTest {
 
     @Test
     void afterARenewalOpenConnectionsLiveOnAndNewOnesSeeTheNewCertificate() throws Exception {
-        assertRenews(brokers.realAddress(Port.RENEWED), () -> {
+        assertRenews(brokers.realAddress(Port.RENEWED), brokers.realTrustStore(), () -> {
             brokers.loadNewKeyStore(brokers.realAddress(Port.PLAINTEXT));
             return true;
         });
-        Fault renewed =
-                assertRenews(brokers.ours(Port.RENEWED).bootstrapServers(), brokers.certificate(Port.RENEWED)::renewed);
+        Fault renewed = assertRenews(
+                brokers.ours(Port.RENEWED).bootstrapServers(),
+                brokers.trustStore(Port.RENEWED).path(),
+                brokers.certificate(Port.RENEWED)::renewed);
         assertThat(renewed.timesFired()).isPositive();
     }
 
@@ -201,8 +206,8 @@ class TlsParityTest {
     }
 
     /** All connections belong to one client, which tries to resume its TLS session. */
-    private static <T> T assertRenews(String address, Callable<T> renewal) throws Exception {
-        SocketFactory client = trustingClient();
+    private static <T> T assertRenews(String address, String trustStore, Callable<T> renewal) throws Exception {
+        SocketFactory client = trustingClient(trustStore);
         try (Socket open = connect(client, address)) {
             BigInteger before = serialNumberAfterARequest(open);
             T result = renewal.call();
@@ -226,11 +231,9 @@ class TlsParityTest {
         return ((X509Certificate) ((SSLSocket) socket).getSession().getPeerCertificates()[0]).getSerialNumber();
     }
 
-    private static SocketFactory trustingClient() throws Exception {
-        TrustStore trusted = brokers.ours(Port.RENEWED).trustStore();
+    private static SocketFactory trustingClient(String trustStore) throws Exception {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(KeyStore.getInstance(
-                Path.of(trusted.path()).toFile(), trusted.password().toCharArray()));
+        trust.init(KeyStore.getInstance(Path.of(trustStore).toFile(), TrustStoreFile.PASSWORD.toCharArray()));
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
         return context.getSocketFactory();

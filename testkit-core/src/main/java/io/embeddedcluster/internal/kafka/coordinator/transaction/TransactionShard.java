@@ -158,7 +158,7 @@ public final class TransactionShard implements CoordinatorShard {
             ProducerIdentity fencing = fencing(present.producer());
             prepare(
                     present,
-                    false,
+                    Ending.NEW_PRODUCER,
                     fencing,
                     fencing,
                     error -> refuse(error == ErrorCode.NONE ? ErrorCode.CONCURRENT_TRANSACTIONS : error, answer));
@@ -322,8 +322,12 @@ public final class TransactionShard implements CoordinatorShard {
             Transaction present, boolean commit, boolean raisesEpoch, Consumer<Result<ProducerIdentity>> answer) {
         ProducerIdentity producer = present.producer();
         ProducerIdentity by = raisesEpoch ? fencing(producer) : producer;
-        Consumer<ProducerIdentity> prepareWithNext =
-                next -> prepare(present, commit, by, next, written -> answer.accept(Result.of(written, next)));
+        Consumer<ProducerIdentity> prepareWithNext = next -> prepare(
+                present,
+                commit ? Ending.COMMIT : Ending.ABORT,
+                by,
+                next,
+                written -> answer.accept(Result.of(written, next)));
         if (raisesEpoch && !producer.hasLaterEpoch()) {
             newProducerId(present.transactionalId(), prepareWithNext, answer);
         } else {
@@ -336,13 +340,15 @@ public final class TransactionShard implements CoordinatorShard {
      * differently.
      */
     private void prepare(
-            Transaction present,
-            boolean commit,
-            ProducerIdentity by,
-            ProducerIdentity next,
-            Consumer<ErrorCode> answer) {
-        Transaction ending = present.ending(commit, by, next, context.wallMillis());
+            Transaction present, Ending how, ProducerIdentity by, ProducerIdentity next, Consumer<ErrorCode> answer) {
+        Transaction ending = present.ending(how == Ending.COMMIT, by, next, context.wallMillis());
         if (write(ending, answer)) {
+            if (how != Ending.COMMIT) {
+                context.journal(
+                        "transaction-aborted",
+                        "producerId=" + present.producer().id() + " transactionalId=" + present.transactionalId()
+                                + " partitions=" + present.partitions() + " reason=" + how.reason);
+            }
             if (!next.equals(present.producer())) {
                 previousProducers.put(present.transactionalId(), present.producer());
             }
@@ -395,7 +401,7 @@ public final class TransactionShard implements CoordinatorShard {
                 && present.producer().equals(begun.producer())) {
             startTimeout(begun, RETRY_PAUSE); // tries again later if the log cannot be written now
             ProducerIdentity fencing = fencing(present.producer());
-            prepare(present, false, fencing, fencing, error -> {});
+            prepare(present, Ending.TIMEOUT, fencing, fencing, error -> {});
         }
     }
 

@@ -35,7 +35,7 @@ public record ClientHandlers(
     @Override
     public void registerOn(RequestDispatcher dispatcher) {
         dispatcher.register(new DescribeAclsHandler(acls));
-        dispatcher.register(new CreateAclsHandler(acls));
+        dispatcher.register(new CreateAclsHandler(acls, config.release()));
         dispatcher.register(new DeleteAclsHandler(acls));
         dispatcher.register(new DescribeUserScramCredentialsHandler(credentials));
         dispatcher.register(new AlterUserScramCredentialsHandler(credentials));

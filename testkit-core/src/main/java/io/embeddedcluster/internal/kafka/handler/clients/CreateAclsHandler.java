@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.kafka.acl.AclStore;
 import io.embeddedcluster.internal.kafka.acl.Operation;
 import io.embeddedcluster.internal.kafka.acl.ResourceKind;
 import io.embeddedcluster.internal.kafka.acl.ResourcePattern;
+import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -32,10 +33,12 @@ import org.jspecify.annotations.Nullable;
 public final class CreateAclsHandler extends RequestHandler<CreateAclsRequest, CreateAclsResponse> {
 
     private final @Nullable AclStore acls;
+    private final KafkaRelease release;
 
-    CreateAclsHandler(@Nullable AclStore acls) {
+    CreateAclsHandler(@Nullable AclStore acls, KafkaRelease release) {
         super(ApiKey.CREATE_ACLS, CreateAclsRequest.TYPE);
         this.acls = acls;
+        this.release = release;
     }
 
     @Override
@@ -86,7 +89,7 @@ public final class CreateAclsHandler extends RequestHandler<CreateAclsRequest, C
                         .contains(AclFilter.ANY);
     }
 
-    private static Optional<String> complaint(AclCreation creation) {
+    private Optional<String> complaint(AclCreation creation) {
         String name = creation.resourceName();
         if (!codes(creation).isKnown()) {
             return Optional.of("The ACL has an unknown resource type, pattern type, operation or permission type");
@@ -97,7 +100,7 @@ public final class CreateAclsHandler extends RequestHandler<CreateAclsRequest, C
         if (name.isEmpty()) {
             return Optional.of("The name of the resource is empty");
         }
-        if (!AclHost.isAccepted(creation.host())) {
+        if (release.hasAclRanges() && !AclHost.isAccepted(creation.host())) {
             return Optional.of(
                     "host \"" + creation.host() + "\" (expected: *, an IP address, or a range such as 10.0.0.0/8)");
         }

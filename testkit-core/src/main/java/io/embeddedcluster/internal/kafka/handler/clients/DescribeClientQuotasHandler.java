@@ -57,13 +57,9 @@ public final class DescribeClientQuotasHandler
 
     @Override
     public void handle(Request<DescribeClientQuotasRequest, DescribeClientQuotasResponse> request) {
-        ErrorCode error = check(request.body().components());
-        if (error == ErrorCode.NONE) {
-            request.respond(
-                    new DescribeClientQuotasResponse().errorMessage(null).entries(entries(request.body())));
-        } else {
-            request.refuse(error);
-        }
+        request.respond(check(request.body().components())
+                .orElseGet(() ->
+                        new DescribeClientQuotasResponse().errorMessage(null).entries(entries(request.body()))));
     }
 
     private List<EntryData> entries(DescribeClientQuotasRequest filter) {
@@ -101,36 +97,58 @@ public final class DescribeClientQuotasHandler
         return name.equals(QuotaEntity.DEFAULT) ? null : name;
     }
 
-    private static ErrorCode check(List<ComponentData> components) {
+    /** {@return the response that refuses a filter, with Kafka's message; empty if the filter is valid} */
+    private static Optional<DescribeClientQuotasResponse> check(List<ComponentData> components) {
         Set<String> seen = new TreeSet<>();
         for (ComponentData component : components) {
             String type = component.entityType();
-            if (type.isEmpty() || seen.contains(type)) {
-                return ErrorCode.INVALID_REQUEST;
+            if (type.isEmpty()) {
+                return invalid("Invalid empty entity type.");
+            }
+            if (!seen.add(type)) {
+                return invalid("Entity type " + type + " cannot appear more than once in the filter.");
             }
             if (!ENTITY_TYPES.contains(type)) {
-                return ErrorCode.UNSUPPORTED_VERSION;
+                return refusal(ErrorCode.UNSUPPORTED_VERSION, "Unsupported entity type " + type);
             }
-            boolean hasMatch = component.match() != null;
-            boolean isValid = switch (component.matchType()) {
-                case EXACT -> hasMatch;
-                case DEFAULT, SPECIFIED -> !hasMatch;
-                default -> false;
-            };
-            if (!isValid) {
-                return ErrorCode.INVALID_REQUEST;
+            Optional<String> complaint = complaint(component);
+            if (complaint.isPresent()) {
+                return invalid(complaint.get());
             }
-            seen.add(type);
         }
-        return seen.contains(IP) && seen.size() > 1 ? ErrorCode.INVALID_REQUEST : ErrorCode.NONE;
+        return seen.contains(IP) && seen.size() > 1
+                ? invalid(
+                        "Invalid entity filter component combination. IP filter component should not be used with user or clientId filter component.")
+                : Optional.empty();
+    }
+
+    private static Optional<String> complaint(ComponentData component) {
+        boolean hasMatch = component.match() != null;
+        return Optional.ofNullable(
+                switch (component.matchType()) {
+                    case EXACT -> hasMatch ? null : "Request specified MATCH_TYPE_EXACT, but set match string to null.";
+                    case DEFAULT ->
+                        hasMatch ? "Request specified MATCH_TYPE_DEFAULT, but also specified a match string." : null;
+                    case SPECIFIED ->
+                        hasMatch ? "Request specified MATCH_TYPE_SPECIFIED, but also specified a match string." : null;
+                    default -> "Unknown match type " + component.matchType();
+                });
+    }
+
+    private static Optional<DescribeClientQuotasResponse> invalid(String message) {
+        return refusal(ErrorCode.INVALID_REQUEST, message);
+    }
+
+    private static Optional<DescribeClientQuotasResponse> refusal(ErrorCode error, @Nullable String message) {
+        return Optional.of(new DescribeClientQuotasResponse()
+                .errorCode(error.code())
+                .errorMessage(message)
+                .entries(null));
     }
 
     @Override
     public Optional<DescribeClientQuotasResponse> errorResponse(
             DescribeClientQuotasRequest request, short version, ErrorCode error) {
-        return Optional.of(new DescribeClientQuotasResponse()
-                .errorCode(error.code())
-                .errorMessage(null)
-                .entries(null));
+        return refusal(error, null);
     }
 }

@@ -62,7 +62,7 @@ public final class DescribeUserScramCredentialsHandler
             DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult()
                     .user(name)
                     .errorCode(error.code())
-                    .errorMessage(null);
+                    .errorMessage(message(error, name));
             if (error == ErrorCode.NONE) {
                 all.getOrDefault(name, Map.of())
                         .forEach((mechanism, iterations) -> result.credentialInfos()
@@ -71,6 +71,15 @@ public final class DescribeUserScramCredentialsHandler
             response.results().add(result);
         });
         return response;
+    }
+
+    private static @Nullable String message(ErrorCode error, String user) {
+        return switch (error) {
+            case RESOURCE_NOT_FOUND -> "Attempt to describe a user credential that does not exist: " + user;
+            case DUPLICATE_RESOURCE ->
+                "Cannot describe SCRAM credentials for the same user twice in a single request: " + user;
+            default -> null;
+        };
     }
 
     private static DescribeUserScramCredentialsResponse response(ErrorCode error) {

@@ -21,6 +21,7 @@ import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse.PartitionP
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse.TopicProduceResponse;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import io.embeddedcluster.internal.promise.RecordsAcknowledged;
+import io.embeddedcluster.internal.promise.SeenOnWire;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -295,7 +296,8 @@ final class PendingProduce {
                     batch.producerId(),
                     batch.producerEpoch(),
                     batch.baseSequence(),
-                    request.body().acks());
+                    request.body().acks(),
+                    SeenOnWire.NOTHING);
         }
     }
 }

@@ -93,7 +93,11 @@ final class TransactionGate {
                     || appender.isInTransaction(entry.getKey(), batch.producerId(), batch.producerEpoch())) {
                 continue;
             }
-            if (adds && appender.awaitsMarkerBefore(entry.getKey(), batch.producerId(), batch.producerEpoch())) {
+            ErrorCode leadership = appender.checkLeadership(entry.getKey());
+            if (leadership != ErrorCode.NONE) {
+                // The log of a follower is behind, so it cannot tell what belongs to the transaction.
+                refused.put(entry.getKey(), leadership);
+            } else if (adds && appender.awaitsMarkerBefore(entry.getKey(), batch.producerId(), batch.producerEpoch())) {
                 // The marker may be written before the coordinator gets the question. Then it would add the partition
                 // to the next transaction.
                 refused.put(entry.getKey(), ErrorCode.CONCURRENT_TRANSACTIONS);
@@ -121,7 +125,10 @@ final class TransactionGate {
                     // The batch before this one was refused, and the producer will send it again.
                     known = ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
                 }
-                if (known != ErrorCode.NONE) {
+                ErrorCode leadership = appender.checkLeadership(partition);
+                if (leadership != ErrorCode.NONE) {
+                    refused.put(partition, leadership);
+                } else if (known != ErrorCode.NONE) {
                     refused.put(partition, forClient(known, request.version()));
                 }
             });

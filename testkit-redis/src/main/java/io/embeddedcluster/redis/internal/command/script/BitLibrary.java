@@ -26,7 +26,7 @@ final class BitLibrary {
         addShift(bit, "ror", Integer::rotateRight);
         bit.add("tohex", call -> {
             int wanted = call.isMissing(2) ? MOST_DIGITS : number(call, 2);
-            int count = Math.min(MOST_DIGITS, Math.abs(wanted));
+            int count = (int) Math.min(MOST_DIGITS, Math.abs((long) wanted));
             String digits = String.format(Locale.ROOT, "%08x", number(call, 1)).substring(MOST_DIGITS - count);
             return new Object[] {Bytes.of(wanted < 0 ? digits.toUpperCase(Locale.ROOT) : digits)};
         });

@@ -7,7 +7,7 @@ local find, gsub = string.find, string.gsub
 
 local MODIFIED = "Attempt to modify a readonly table"
 local NAMES = {
-    "assert", "collectgarbage", "error", "gcinfo", "ipairs", "load", "loadstring", "rawequal",
+    "assert", "collectgarbage", "error", "gcinfo", "ipairs", "rawequal",
     "select", "tonumber", "tostring", "type", "unpack", "xpcall", "_VERSION",
 }
 local INSTRUCTIONS_BETWEEN_CHECKS = 10000
@@ -83,11 +83,33 @@ for i = 128, 191 do
     bytes["\195" .. string.char(i)] = string.char(i + 64)
 end
 
+-- As in Redis, a script cannot load compiled code. Lua does not verify such code, so it could crash the JVM.
+local loadSource = guard("loadstring", loadstring)
+local function loadText(...)
+    local text = ...
+    if type(text) == "string" and find(text, "^\27") then
+        return nil, "attempt to load a binary chunk"
+    end
+    return loadSource(...)
+end
+
+local function loadPieces(next, name)
+    local text = ""
+    for piece in next do
+        if piece == "" then
+            break
+        end
+        text = text .. piece
+    end
+    return loadText(text, name or "=(load)")
+end
+
 local function prepare(libraries, isLate, enclose)
     local globals = {}
     for _, name in ipairs(NAMES) do
         globals[name] = _G[name]
     end
+    globals.load, globals.loadstring = enclose(loadPieces), enclose(loadText)
     globals.getmetatable = enclose(guard("getmetatable", getmetatable))
     globals.next = enclose(guard("next", next))
     globals.pairs = enclose(guard("pairs", pairs))
@@ -125,9 +147,8 @@ local function prepare(libraries, isLate, enclose)
         end
     end
 
-    local loadstring = loadstring
     local function compile(program)
-        return loadstring(program, "@user_script")
+        return loadText(program, "@user_script")
     end
 
     local function run(program, keys, arguments)

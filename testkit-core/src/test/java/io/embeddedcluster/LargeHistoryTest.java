@@ -1,0 +1,49 @@
+package io.embeddedcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.embeddedcluster.fixture.OtherJvm;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A history that does not fit into the heap gives no result, and takes no JVM down. */
+@Tag("slow")
+class LargeHistoryTest {
+
+    @Test
+    void tenMillionEffectsInHalfAGigabyteAreAnIncompleteHistory() throws Exception {
+        assertThat(OtherJvm.run(Program.class, List.of(), "-Xmx512m", "-XX:+ExitOnOutOfMemoryError"))
+                .containsSubsequence(
+                        "small: true",
+                        "large: ",
+                        "10,000,000 operations",
+                        "a larger -Xmx",
+                        "[incomplete-history",
+                        "cleared: true");
+    }
+
+    /** Checks a history before, while and after it is too large. */
+    static final class Program {
+
+        private Program() {}
+
+        public static void main(String[] arguments) {
+            try (Cluster cluster =
+                    Cluster.builder().topic("orders", 1).history(true).start()) {
+                Effects<String> shipped = cluster.effects("shipped");
+                System.out.println(
+                        "small: " + shipped.check().atLeastOnce("orders").isValid());
+                IntStream.range(0, 10_000_000).forEach(i -> shipped.add("order-" + i));
+                System.out.println("large: "
+                        + catchThrowable(() -> shipped.check().atLeastOnce("orders"))
+                                .getMessage());
+                System.out.println(cluster.history().findings());
+                cluster.history().clear();
+                System.out.println("cleared: " + cluster.check().isValid());
+            }
+        }
+    }
+}
