@@ -57,6 +57,13 @@ class ScramCredentialsTest {
     }
 
     @Test
+    void aNameOutsideOfAsciiIsRefusedAsByKafka() throws Exception {
+        try (Cluster cluster = builder().user("jürgen", "secret").start()) {
+            assertThat(logsIn(cluster, SCRAM_SHA_256, "jürgen", "secret")).isFalse();
+        }
+    }
+
+    @Test
     void aNewUserLogsInUntilItsCredentialIsDeleted() throws Exception {
         try (Cluster cluster = builder().start()) {
             alter(cluster, password("billing", "money"));

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What an application has really done, in its own view. */
+/** The actions of an application, in its own view. */
 final class Diary {
 
     /** The result of the last attempt to send each value. */

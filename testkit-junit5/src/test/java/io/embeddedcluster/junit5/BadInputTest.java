@@ -80,7 +80,8 @@ class BadInputTest {
         @EmbeddedCluster(brokers = 33)
         void brokersTooMany() {}
 
-        @Refused("kafkaVersion: 5.0 (expected: one of [2.8, 3.3, 3.6, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])")
+        @Refused(
+                "kafkaVersion: 5.0 (expected: one of [2.8, 3.0, 3.1, 3.2, 3.3, 3.4, 3.5, 3.6, 3.7, 3.8, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4])")
         @EmbeddedCluster(kafkaVersion = "5.0")
         void kafkaVersionUnknown() {}
 

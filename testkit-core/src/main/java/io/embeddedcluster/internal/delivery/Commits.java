@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells which commits of a history have taken effect. Any client may commit for a group, also in a transaction. */
+/** Knows which commits of a history have taken effect. Any client may commit for a group, also in a transaction. */
 final class Commits {
 
     private final Evidence evidence;

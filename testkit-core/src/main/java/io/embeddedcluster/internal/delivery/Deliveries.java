@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells what happened to a record on its way to the application. An effect names no consumer. So if several groups read a partition, a
+ * Explains what happened to a record on its way to the application. An effect names no consumer. So if several groups read a partition, a
  * reason names all groups that may have had the effects.
  */
 final class Deliveries {

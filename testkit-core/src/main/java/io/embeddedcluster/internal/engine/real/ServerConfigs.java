@@ -33,7 +33,6 @@ final class ServerConfigs {
     /** These decide how fast a cluster notices and repairs something. The brokers in this JVM have similar values. */
     private static final Map<String, String> FAST = Map.ofEntries(
             Map.entry(SESSION_TIMEOUT, "2000"),
-            Map.entry("group.consumer.heartbeat.interval.ms", "100"),
             Map.entry("group.initial.rebalance.delay.ms", "50"),
             Map.entry(IMBALANCE_INTERVAL, "1"),
             Map.entry("log.flush.start.offset.checkpoint.interval.ms", "200"),
@@ -167,6 +166,9 @@ final class ServerConfigs {
     private static void fitLimits(Map<String, String> configs) {
         ToLongFunction<String> number =
                 name -> Long.parseLong(configs.getOrDefault(name, "0").strip());
+        configs.putIfAbsent(
+                "group.consumer.heartbeat.interval.ms",
+                configs.getOrDefault("group.consumer.min.heartbeat.interval.ms", "100"));
         for (String time : List.of("heartbeat.interval.ms", "session.timeout.ms")) {
             if (configs.containsKey("group.consumer." + time)) {
                 configs.putIfAbsent("group.consumer.min." + time, "1");

@@ -17,6 +17,7 @@ import java.security.spec.RSAKeyGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.x500.X500Principal;
@@ -56,11 +57,13 @@ public final class CertificateAuthority {
     private final X509Certificate certificate;
 
     private CertificateAuthority(String commonName) {
-        name = name(commonName);
+
         try {
             KeyPair keys = keys();
             key = keys.getPrivate();
             keyIdentifier = digest(keys.getPublic());
+            // Clients select certificates by the name of the issuer, so each authority has a name of its own.
+            name = name(commonName + " " + HexFormat.of().formatHex(keyIdentifier, 0, Integer.BYTES));
             // RFC 5280, 4.2.1: strict clients require these extensions. The two bits allow signing certificates and
             // revocation lists.
             byte[] extensions = Der.sequence(

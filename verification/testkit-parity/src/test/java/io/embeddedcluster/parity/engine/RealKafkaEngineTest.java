@@ -172,11 +172,11 @@ class RealKafkaEngineTest {
     @Test
     void messageShowsWhyAServerDidNotStart() {
         ClusterBuilder builder =
-                Cluster.builder().engine("kafka").brokerConfig("leader.imbalance.check.interval.seconds", "0");
+                Cluster.builder().engine("kafka").quorum(1).brokerConfig("replica.fetch.wait.max.ms", "60000");
         assertThatThrownBy(builder::start)
                 .isInstanceOf(TestkitException.class)
                 .hasMessageContaining("did not start; its last lines:")
-                .hasMessageContaining("Invalid value 0 for configuration leader.imbalance.check.interval.seconds");
+                .hasMessageContaining("replica.fetch.wait.max.ms");
     }
 
     @Test

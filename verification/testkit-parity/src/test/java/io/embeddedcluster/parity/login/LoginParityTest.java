@@ -52,7 +52,7 @@ class LoginParityTest {
             CLUSTERS.put(port, Server.startOurs(port));
             OURS.put(port, Server.ours(CLUSTERS.get(port)));
         }
-        List<String> users = List.of("orders", "a,b=c", "a=b", "jürgen", "leaving", "gone");
+        List<String> users = List.of("orders", "a,b=c", "a=b", "leaving", "gone");
         OURS.get(Port.LOGIN).addScramUsers(users);
         OURS.get(Port.RENEWED).addScramUsers(users);
         List<String> addresses = List.of(broker.awaitAddresses().split(" ", -1));

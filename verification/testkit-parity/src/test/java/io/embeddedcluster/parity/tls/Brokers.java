@@ -173,7 +173,7 @@ final class Brokers implements AutoCloseable {
 
     /** {@return what the clients of one of our clusters trust; that of another cluster if the port has no TLS} */
     TrustStore trustStore(Port port) {
-        return ours(ours(port).takesTls() ? port : Port.TLS).trustStore();
+        return ours(port.protocol.name().endsWith("SSL") ? port : Port.TLS).trustStore();
     }
 
     String realTrustStore() {

@@ -95,7 +95,7 @@ final class TransactionGate {
             }
             ErrorCode leadership = appender.checkLeadership(entry.getKey());
             if (leadership != ErrorCode.NONE) {
-                // The log of a follower is behind, so it cannot tell what belongs to the transaction.
+                // The log of a follower is behind, so it does not show what belongs to the transaction.
                 refused.put(entry.getKey(), leadership);
             } else if (adds && appender.awaitsMarkerBefore(entry.getKey(), batch.producerId(), batch.producerEpoch())) {
                 // The marker may be written before the coordinator gets the question. Then it would add the partition

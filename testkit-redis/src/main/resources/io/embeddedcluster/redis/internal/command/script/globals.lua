@@ -84,16 +84,26 @@ for i = 128, 191 do
 end
 
 -- As in Redis, a script cannot load compiled code. Lua does not verify such code, so it could crash the JVM.
-local loadSource = guard("loadstring", loadstring)
+local load, loadstring = load, loadstring
 local function loadText(...)
     local text = ...
     if type(text) == "string" and find(text, "^\27") then
         return nil, "attempt to load a binary chunk"
     end
-    return loadSource(...)
+    local isDone, program, problem = pcall(loadstring, ...)
+    if not isDone then
+        error(program, 0)
+    elseif program then
+        return program
+    end
+    return nil, problem
 end
 
-local function loadPieces(next, name)
+local function loadPieces(...)
+    local next, name = ...
+    if type(next) ~= "function" then
+        error(select(2, pcall(load, ...)), 0)
+    end
     local text = ""
     for piece in next do
         if piece == "" then
@@ -109,7 +119,7 @@ local function prepare(libraries, isLate, enclose)
     for _, name in ipairs(NAMES) do
         globals[name] = _G[name]
     end
-    globals.load, globals.loadstring = enclose(loadPieces), enclose(loadText)
+    globals.load, globals.loadstring = enclose(guard("load", loadPieces)), enclose(guard("loadstring", loadText))
     globals.getmetatable = enclose(guard("getmetatable", getmetatable))
     globals.next = enclose(guard("next", next))
     globals.pairs = enclose(guard("pairs", pairs))
