@@ -2,14 +2,18 @@ package io.embeddedcluster.redis;
 
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.internal.host.live.Preloader;
 import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.command.script.NativeLua;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The settings of Redis servers, which {@link #start()} starts. {@link RedisCluster#builder()} makes a builder.
@@ -25,6 +29,8 @@ public final class RedisClusterBuilder {
     public static final int MAX_REPLICAS = 5;
 
     /** The configs that follow from the number of servers. */
+    private static final AtomicBoolean IS_FIRST = new AtomicBoolean(true);
+
     private static final Set<String> OWN_CONFIGS = Set.of("cluster-enabled", "replicaof");
 
     private final Map<String, String> config = new TreeMap<>(Map.of("cluster-node-timeout", "1000"));
@@ -112,6 +118,13 @@ public final class RedisClusterBuilder {
 
     /** Starts the servers, and returns when they serve clients. */
     public RedisCluster start() {
+        return IS_FIRST.getAndSet(false)
+                ? Preloader.during(
+                        this::startServers, RedisClusterBuilder.class.getClassLoader(), List.of(() -> NativeLua.load()))
+                : startServers();
+    }
+
+    private RedisCluster startServers() {
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         int masterCount = masters.orElse(3);
         RedisEngine engine = isCluster
