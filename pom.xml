@@ -146,6 +146,27 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-test-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>party.iroiro.luajava</groupId>
+        <artifactId>luajava</artifactId>
+        <version>4.1.0</version>
+      </dependency>
+      <dependency>
+        <groupId>party.iroiro.luajava</groupId>
+        <artifactId>lua51</artifactId>
+        <version>4.0.2</version>
+      </dependency>
+      <dependency>
+        <groupId>party.iroiro.luajava</groupId>
+        <artifactId>lua51-platform</artifactId>
+        <version>4.0.2</version>
+        <classifier>natives-desktop</classifier>
+      </dependency>
+      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
@@ -363,7 +384,7 @@
                   </transformer>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                     <resource>simplelogger.properties</resource>
-                    <file>${project.basedir}/../testkit-runtime/src/standalone/simplelogger.properties</file>
+                    <file>${maven.multiModuleProjectDirectory}/testkit-runtime/src/standalone/simplelogger.properties</file>
                   </transformer>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                     <mainClass>${standalone.main}</mainClass>
@@ -390,8 +411,8 @@
               <configuration>
                 <target>
                   <java classname="io.embeddedcluster.codegen.ProgramJar" fork="true" failonerror="true">
-                    <classpath location="${project.basedir}/../build-support/testkit-codegen/target/classes"/>
-                    <arg file="${project.basedir}/../testkit-runtime/src/standalone/start.sh"/>
+                    <classpath location="${maven.multiModuleProjectDirectory}/build-support/testkit-codegen/target/classes"/>
+                    <arg file="${maven.multiModuleProjectDirectory}/testkit-runtime/src/standalone/start.sh"/>
                     <arg file="${project.build.directory}/${standalone.jar}"/>
                   </java>
                 </target>
@@ -416,7 +437,7 @@
                 <includeProjectDependencies>false</includeProjectDependencies>
                 <includePluginDependencies>true</includePluginDependencies>
                 <additionalClasspathElements>
-                  <element>${project.basedir}/../build-support/testkit-codegen/target/classes</element>
+                  <element>${maven.multiModuleProjectDirectory}/build-support/testkit-codegen/target/classes</element>
                 </additionalClasspathElements>
                 <arguments>
                   <argument>${project.build.outputDirectory}</argument>
@@ -627,11 +648,15 @@
         </property>
       </activation>
       <modules>
+        <module>build-support/testkit-test-support</module>
+        <module>build-support/testkit-system</module>
+        <module>build-support/testkit-toy</module>
         <module>testkit-bom</module>
         <module>testkit-junit5</module>
         <module>testkit-spring</module>
         <module>testkit-examples</module>
         <module>testkit-redis</module>
+        <module>testkit-all</module>
       </modules>
       <build>
         <pluginManagement>
@@ -754,6 +779,7 @@
         <module>verification/testkit-real-kafka</module>
         <module>verification/testkit-real-kraft</module>
         <module>verification/testkit-parity</module>
+        <module>verification/testkit-published</module>
         <module>verification/testkit-benchmarks</module>
         <module>verification/testkit-apache-tests</module>
       </modules>

@@ -32,8 +32,24 @@
       <version>${spring.kafka.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-redis</artifactId>
+      <version>${spring.data.redis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>${spring.lettuce.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.3.232</version>
+      <scope>test</scope>
     </dependency>
 
     <dependency>
@@ -46,7 +62,6 @@
       <artifactId>testkit-spring</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A test loads all published classes. -->
     <dependency>
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-redis</artifactId>
@@ -110,6 +125,11 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-kafka</artifactId>
+          <version>${spring.boot.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-data-redis</artifactId>
           <version>${spring.boot.version}</version>
         </dependency>
       </dependencies>

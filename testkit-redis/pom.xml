@@ -5,8 +5,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.embeddedcluster</groupId>
-    <artifactId>testkit-parent</artifactId>
+    <artifactId>testkit-system</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../build-support/testkit-system/pom.xml</relativePath>
   </parent>
   <artifactId>testkit-redis</artifactId>
   <name>testkit-redis</name>
@@ -14,7 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <published.classes>${project.build.directory}/linked-classes</published.classes>
+    <module.name>io.embeddedcluster.redis</module.name>
     <!-- The stable lines. CI repeats the tests with the newest versions. -->
     <jedis.version>7.5.3</jedis.version>
     <lettuce.version>6.8.1.RELEASE</lettuce.version>
@@ -25,20 +26,6 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>io.embeddedcluster</groupId>
-      <artifactId>testkit-runtime</artifactId>
-    </dependency>
-    <!-- The user's project brings its own version. -->
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
 
     <!-- The user's own clients, in the user's version. -->
     <dependency>
@@ -58,62 +45,21 @@
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>luajava</artifactId>
-      <version>4.1.0</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51</artifactId>
-      <version>4.0.2</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51-platform</artifactId>
-      <version>4.0.2</version>
       <classifier>natives-desktop</classifier>
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
 
-    <!-- For the stand-alone program. -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <optional>true</optional>
-      <scope>runtime</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
@@ -129,65 +75,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Each first use of a concatenation that the JVM has to link costs a new JVM, and so a first test, time. -->
-            <arg>-XDstringConcat=inline</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.embeddedcluster.redis</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- Nodes on simulated hosts, for the rules of the cluster. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>simulated-hosts</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>../testkit-runtime/src/simulated/java</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- Never runs here. Its dependency alone makes the reactor build the module with the build steps first. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>io.embeddedcluster</groupId>
-            <artifactId>testkit-codegen</artifactId>
-            <version>${project.version}</version>
-          </dependency>
-        </dependencies>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -208,14 +95,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -20,8 +20,14 @@
   <dependencies>
     <dependency>
       <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-runtime</artifactId>
+    </dependency>
+    <!-- Projects for published versions get Kafka's module through this one. A project without Kafka can exclude it. -->
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-junit5</artifactId>
     </dependency>
+    <!-- The user adds the module of each other system. -->
     <dependency>
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-redis</artifactId>
@@ -110,6 +116,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -4,7 +4,6 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 
 /** Turns the engine's result of a check into a return value or an exception. */
@@ -19,9 +18,7 @@ final class Checks {
         } catch (IllegalStateException e) {
             throw new TestkitException(String.valueOf(e.getMessage()), e);
         }
-        if (engine.capabilities().contains(KafkaCapability.HISTORY)) {
-            engine.history().unusedChecks().requireNone();
-        }
+        engine.effects().unusedChecks().requireNone();
     }
 
     static CheckResult ofNodes(Cluster cluster, KafkaEngine engine) {

@@ -9,7 +9,9 @@ import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
  *
  * <p>Threading: any thread, several at a time.
  */
-public final class Cluster implements AutoCloseable {
+public final class Cluster implements RunningCluster {
 
     private final KafkaEngine engine;
     private final MetadataViews metadata;
@@ -37,7 +39,7 @@ public final class Cluster implements AutoCloseable {
     private final TransactionViews transactions;
     private final ClusterNodes nodes;
     private final ActiveFaults activeFaults;
-    private final Faults faults;
+    private final KafkaFaults faults;
 
     Cluster(KafkaEngine engine) {
         this.engine = engine;
@@ -48,6 +50,7 @@ public final class Cluster implements AutoCloseable {
         this.transactions = new TransactionViews(this, engine);
         this.activeFaults = new ActiveFaults(engine);
         this.faults = new KafkaFaults(nodes, engine, activeFaults);
+        ClusterParts.register(this, faults);
     }
 
     /** {@return a builder; without further settings, the cluster has one broker and one quorum node} */
@@ -61,7 +64,7 @@ public final class Cluster implements AutoCloseable {
      * @throws IllegalStateException if the cluster has no brokers
      */
     public String bootstrapServers() {
-        requireBrokers();
+        KafkaFaults.requireBrokers(engine);
         return String.join(",", brokers().stream().map(Node::address).toList());
     }
 
@@ -73,10 +76,6 @@ public final class Cluster implements AutoCloseable {
     public String quorumConnectString() {
         engine.require(KafkaCapability.ZOOKEEPER, "the connect string of a ZooKeeper client");
         return engine.quorumConnectString();
-    }
-
-    void requireBrokers() {
-        KafkaFaults.requireBrokers(engine);
     }
 
     /**
@@ -114,7 +113,7 @@ public final class Cluster implements AutoCloseable {
      * @throws IllegalArgumentException if the brokers have no such listener
      */
     public BrokerListener listener(SecurityProtocol protocol) {
-        requireBrokers();
+        KafkaFaults.requireBrokers(engine);
         return BrokerListener.of(engine, protocol);
     }
 
@@ -139,7 +138,7 @@ public final class Cluster implements AutoCloseable {
      * @throws TestkitException if no broker answers
      */
     public String clusterId() {
-        requireBrokers();
+        KafkaFaults.requireBrokers(engine);
         return metadata.clusterId();
     }
 
@@ -148,12 +147,13 @@ public final class Cluster implements AutoCloseable {
         return capability.isAmong(engine.capabilities());
     }
 
-    /** {@return the seed of all random numbers of this cluster} */
+    @Override
     public long seed() {
         return engine.seed();
     }
 
     /** {@return all brokers, and then all quorum nodes} */
+    @Override
     public List<Node> nodes() {
         return Stream.concat(brokers().stream(), quorum().stream()).toList();
     }
@@ -171,7 +171,7 @@ public final class Cluster implements AutoCloseable {
      * @throws TestkitException if the broker was not registered in time
      */
     public Broker addBroker() {
-        requireBrokers();
+        KafkaFaults.requireBrokers(engine);
         engine.requireOpen(KafkaCapability.ADD_BROKER, "a new broker");
         return nodes.addBroker(this::describe);
     }
@@ -235,7 +235,7 @@ public final class Cluster implements AutoCloseable {
      * @throws TestkitException if there is no controller
      */
     public Broker controller() {
-        requireBrokers();
+        KafkaFaults.requireBrokers(engine);
         return metadata.controller();
     }
 
@@ -317,7 +317,7 @@ public final class Cluster implements AutoCloseable {
      * @throws TestkitException if no broker answers
      */
     public TopicView topic(String name) {
-        requireBrokers();
+        KafkaFaults.requireBrokers(engine);
         engine.requireOpen(KafkaCapability.METADATA, "topic " + name);
         return topics.ifAnswered(name)
                 .orElseThrow(() -> failure("no broker answers, so it is unknown whether there is a topic " + name));
@@ -416,12 +416,12 @@ public final class Cluster implements AutoCloseable {
         return new CommittedRecords(topics, await(), topic).all();
     }
 
-    /** {@return conditions to wait for; the deadline is 30 seconds, unless the test sets another one} */
+    @Override
     public ClusterAwait await() {
         return new ClusterAwait(this, ClusterAwait.DEFAULT_TIMEOUT);
     }
 
-    /** {@return the faults of this cluster} */
+    @Override
     public Faults faults() {
         return faults;
     }
@@ -435,7 +435,7 @@ public final class Cluster implements AutoCloseable {
         engine.record(kind, detail);
     }
 
-    /** {@return what happened inside the cluster, in one order} */
+    @Override
     public Journal journal() {
         return engine.journal();
     }
@@ -455,22 +455,25 @@ public final class Cluster implements AutoCloseable {
      * @throws TestkitException if the check cannot ask a node that it needs: no broker answers, a partition has no running leader, or no
      *     quorum node of a cluster without brokers answers
      */
+    @Override
     public CheckResult check() {
         return Checks.ofNodes(this, engine);
     }
 
     /** {@return the list of effects with this name, such as {@code shipped}} Starts the {@link #history()}, if it is off. */
     public <T> Effects<T> effects(String name) {
-        requireBrokers();
-        return new Effects<>(this, engine.history(), name);
+        KafkaFaults.requireBrokers(engine);
+        return new Effects<>(this, engine, name);
     }
 
     /** {@return what Kafka and ZooKeeper clients have asked and were answered} While it is recorded, {@link #check()} also checks the delivery. */
+    @Override
     public History history() {
         return engine.history();
     }
 
     /** {@return the state of the cluster in some lines: nodes, roles, leaders, ISR, active faults} */
+    @Override
     public String describe() {
         return ClusterDescription.of(this, engine);
     }

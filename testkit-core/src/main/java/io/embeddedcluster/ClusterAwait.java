@@ -2,8 +2,13 @@ package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.Durations;
 import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
+import io.embeddedcluster.world.Await;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -14,9 +19,9 @@ import java.util.function.Supplier;
  *
  * <p>Immutable. Threading: any thread.
  */
-public final class ClusterAwait {
+public final class ClusterAwait implements Await {
 
-    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    static final Duration DEFAULT_TIMEOUT = ConditionAwait.DEFAULT_TIMEOUT;
 
     private final Cluster cluster;
     private final Duration timeout;
@@ -31,6 +36,7 @@ public final class ClusterAwait {
      *
      * @param timeout more than zero, at most a hundred years
      */
+    @Override
     public ClusterAwait atMost(Duration timeout) {
         Durations.requirePositive("timeout", timeout);
         return new ClusterAwait(cluster, timeout);
@@ -68,8 +74,14 @@ public final class ClusterAwait {
 
     /** Waits until there is a controller that runs and has taken up its role. */
     public void controller() {
-        cluster.requireBrokers();
+        KafkaFaults.requireBrokers((KafkaEngine) ClusterParts.of(cluster).engine());
         until("there is a controller", cluster.metadataViews()::hasController);
+    }
+
+    /** Waits until all nodes run, each partition has a leader, and all replicas are in sync. */
+    @Override
+    public void isRecovered() {
+        until("all nodes have recovered", ClusterParts.of(cluster).target()::hasRecovered);
     }
 
     /** Waits until the ensemble has a leader. */
@@ -84,6 +96,7 @@ public final class ClusterAwait {
      * @throws TestkitException if the condition did not become true in time, the cluster was closed, or this thread was interrupted; the
      *     thread then stays interrupted
      */
+    @Override
     public void until(String what, BooleanSupplier condition) {
         until(what, condition, () -> "");
     }

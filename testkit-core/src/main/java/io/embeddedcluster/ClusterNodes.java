@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The handles of the nodes of one cluster. A test can add nodes. Threading: any thread but an event loop. */
 final class ClusterNodes implements KafkaNodes {
@@ -79,6 +81,36 @@ final class ClusterNodes implements KafkaNodes {
         } catch (EngineException interrupted) {
             throw new TestkitException(String.valueOf(interrupted.getMessage()), interrupted);
         }
+    }
+
+    /** Starts quorum nodes before brokers, because brokers are their clients. Then waits until the brokers are registered and in sync. */
+    @Override
+    public void restart(List<? extends ClusterNode> absent) {
+        List<Broker> started =
+                cluster.brokers().stream().filter(absent::contains).toList();
+        Stream.concat(cluster.quorum().stream().filter(absent::contains), started.stream())
+                .filter(node -> !node.isRunning())
+                .forEach(Node::start);
+        started.forEach(cluster.await()::registered);
+        if (!started.isEmpty()) {
+            cluster.await()
+                    .until(
+                            started + " are in sync",
+                            () -> cluster.topics().stream()
+                                    .flatMap(topic -> topic.partitions().stream())
+                                    .allMatch(ClusterNodes::hasRecovered));
+        }
+    }
+
+    /** Other brokers may stay down. Then the partition can lack a leader, and only its running replicas can be in sync. */
+    private static boolean hasRecovered(PartitionView partition) {
+        List<Integer> running = partition.replicas().stream()
+                .filter(ReplicaView::isRunning)
+                .map(ReplicaView::broker)
+                .toList();
+        return running.size() == partition.replicas().size()
+                ? partition.isFullyInSync()
+                : partition.leader().isEmpty() || partition.isr().containsAll(running);
     }
 
     /** @throws TestkitException if the broker does not serve in time */

@@ -1,7 +1,6 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
-import java.util.Objects;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.util.Optional;
 
 /**
@@ -15,7 +14,8 @@ import java.util.Optional;
  * shipped.check().happenedOnceFor("orders");
  * }</pre>
  *
- * <p>Effects are a part of the cluster's history, and last as long as the cluster. Lists with the same name are the same list.
+ * <p>Effects are a part of the cluster's history, and last as long as the cluster. Lists with the same name are the same list, also if the
+ * world of the cluster returns one of them.
  *
  * <p>Threading: any thread, several at a time.
  *
@@ -24,17 +24,23 @@ import java.util.Optional;
 public final class Effects<T> {
 
     private final Cluster cluster;
-    private final KafkaHistory history;
+    private final KafkaEngine engine;
     private final String name;
 
-    Effects(Cluster cluster, KafkaHistory history, String name) {
-        if (name == null || name.isBlank()) {
-            throw new IllegalArgumentException("name of effects: \"" + name + "\" (expected: a word such as shipped)");
-        }
+    Effects(Cluster cluster, KafkaEngine engine, String name) {
         this.cluster = cluster;
-        this.history = history;
+        this.engine = engine;
         this.name = name;
-        history.start();
+        engine.effects().open(name);
+        engine.history().start();
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    String name() {
+        return name;
     }
 
     /**
@@ -43,12 +49,12 @@ public final class Effects<T> {
      * @param record the value of the record as text, or its key; {@link EffectsCheck#namedBy} allows other names
      */
     public void add(T record) {
-        history.addEffect(name, Objects.requireNonNull(record, "effect").toString());
+        engine.effects().add(name, record);
     }
 
     /** {@return how many effects were added, to wait for the application} */
     public long count() {
-        return history.effectCount(name);
+        return engine.effects().count(name);
     }
 
     /**
@@ -57,7 +63,11 @@ public final class Effects<T> {
      */
     public EffectsCheck<T> check() {
         return new EffectsCheck<>(
-                cluster, history, name, Optional.empty(), history.unusedChecks().add(name));
+                cluster,
+                engine,
+                name,
+                Optional.empty(),
+                engine.effects().unusedChecks().add(name));
     }
 
     @Override

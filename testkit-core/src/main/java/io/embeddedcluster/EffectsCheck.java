@@ -2,10 +2,16 @@ package io.embeddedcluster;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.effect.CauseCheck;
+import io.embeddedcluster.internal.effect.EffectLog;
+import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
-import io.embeddedcluster.internal.engine.kafka.FindingsResult;
-import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,22 +34,20 @@ import java.util.stream.Stream;
  */
 public final class EffectsCheck<T> {
 
-    private static final int SHOWN_ANOMALIES = 10;
-
     private final Cluster cluster;
-    private final KafkaHistory history;
+    private final KafkaEngine engine;
     private final String list;
     private final Optional<EffectQuestion.Naming> naming;
     private final Runnable markAsUsed;
 
     EffectsCheck(
             Cluster cluster,
-            KafkaHistory history,
+            KafkaEngine engine,
             String list,
             Optional<EffectQuestion.Naming> naming,
             Runnable markAsUsed) {
         this.cluster = cluster;
-        this.history = history;
+        this.engine = engine;
         this.list = list;
         this.naming = naming;
         this.markAsUsed = markAsUsed;
@@ -58,7 +62,7 @@ public final class EffectsCheck<T> {
     public EffectsCheck<T> namedBy(Function<CommittedRecord, Optional<T>> effectOf) {
         return new EffectsCheck<>(
                 cluster,
-                history,
+                engine,
                 list,
                 Optional.of((topic, partition, record) -> effectOf.apply(TopicViews.committed(topic, partition, record))
                         .map(Object::toString)),
@@ -67,12 +71,22 @@ public final class EffectsCheck<T> {
 
     /** Checks that each record of these topics has had its effect exactly once. */
     public CheckResult happenedOnceFor(String topic, String... moreTopics) {
-        return check(EffectQuestion.Guarantee.EXACTLY_ONCE, topic, moreTopics);
+        return check(Guarantee.EXACTLY_ONCE, topic, moreTopics);
+    }
+
+    /** Checks that each effect of another list, such as {@code accepted}, has had its effect here, and that no effect here has happened twice. */
+    public CheckResult happenedOnceFor(Effects<?> causes) {
+        return check(Guarantee.EXACTLY_ONCE, causes);
+    }
+
+    /** Checks that each effect of another list has had its effect here, perhaps several times. */
+    public CheckResult atLeastOnce(Effects<?> causes) {
+        return check(Guarantee.AT_LEAST_ONCE, causes);
     }
 
     /** Checks that each record of these topics has had its effect, perhaps several times. */
     public CheckResult atLeastOnce(String topic, String... moreTopics) {
-        return check(EffectQuestion.Guarantee.AT_LEAST_ONCE, topic, moreTopics);
+        return check(Guarantee.AT_LEAST_ONCE, topic, moreTopics);
     }
 
     /**
@@ -80,36 +94,38 @@ public final class EffectsCheck<T> {
      * key count as one key. Effects may be missing or repeated.
      */
     public CheckResult inOrderPerKey(String topic, String... moreTopics) {
-        return check(EffectQuestion.Guarantee.IN_ORDER_PER_KEY, topic, moreTopics);
+        return check(Guarantee.IN_ORDER_PER_KEY, topic, moreTopics);
     }
 
-    private CheckResult check(EffectQuestion.Guarantee guarantee, String topic, String[] moreTopics) {
+    private CheckResult check(Guarantee guarantee, String topic, String[] moreTopics) {
         markAsUsed.run();
         List<String> topics =
                 Stream.concat(Stream.of(topic), Stream.of(moreTopics)).toList();
         topics.forEach(cluster::topic);
-        CheckResult nothing = new CheckResult(
-                List.of(), history.effectCount(list) + " effects " + list + " for " + String.join(", ", topics));
-        CheckResult result;
+        return result(
+                String.join(", ", topics),
+                effects -> engine.history().check(new EffectQuestion(list, topics, guarantee, naming), effects));
+    }
+
+    private CheckResult check(Guarantee guarantee, Effects<?> causes) {
+        markAsUsed.run();
+        if (naming.isPresent() || causes.cluster() != cluster) {
+            throw new IllegalArgumentException(
+                    "causes: " + causes + " (expected: effects of the same cluster, and no namedBy)");
+        }
+        EffectQuery query = new EffectQuery(list, guarantee, 0, engine.journal().tick());
+        return result(
+                causes.count() + " " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
+    }
+
+    private CheckResult result(String causes, Function<List<ReportedEffect>, List<Finding>> check) {
+        engine.requireOpen();
+        EffectLog log = engine.effects();
         try {
-            result = FindingsResult.add(nothing, history.check(new EffectQuestion(list, topics, guarantee, naming)));
+            return FindingsResult.ofEffects(
+                    log.count(list) + " effects " + list + " for " + causes, log.check(list, check));
         } catch (EngineException e) {
             throw new TestkitException(String.valueOf(e.getMessage()), e);
         }
-        if (!result.isValid()) {
-            throw new CheckFailedError(result, message(result));
-        }
-        return result;
-    }
-
-    private static String message(CheckResult result) {
-        StringBuilder message = new StringBuilder();
-        result.anomalies().stream()
-                .limit(SHOWN_ANOMALIES)
-                .forEach(anomaly -> message.append(anomaly).append('\n'));
-        if (result.anomalies().size() > SHOWN_ANOMALIES) {
-            message.append("… and more\n");
-        }
-        return message.append("checked: ").append(result.summary()).toString();
     }
 }

@@ -1,7 +1,9 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
+
 /** The cluster is not in the state that the test needs. The message says what is wrong, and shows the state of the cluster. */
-public class TestkitException extends RuntimeException {
+public class TestkitException extends ClusterStateException {
 
     private static final long serialVersionUID = 1L;
 

@@ -2,6 +2,7 @@ package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
 
 /** Creates and deletes topics of a cluster without a client. */
 final class TopicChanges {
@@ -26,7 +27,7 @@ final class TopicChanges {
     }
 
     private void change(String what, Runnable change) {
-        cluster.requireBrokers();
+        KafkaFaults.requireBrokers(engine);
         engine.requireOpen(KafkaCapability.CREATE_TOPIC, what);
         try {
             change.run();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
-import io.embeddedcluster.internal.launcher.command.ClusterCommands;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -137,7 +137,7 @@ class EffectVerdictsTest {
     }
 
     @Test
-    void aRecordThatCompactionHasReplacedNeedsNoEffect() {
+    void aRecordThatCompactionHasReplacedNeedsNoEffectButMayHaveOne() {
         Effects<String> shown = cluster.effects("shown");
         send("prices", "coat", "price-0");
         int[] count = {0};
@@ -146,6 +146,7 @@ class EffectVerdictsTest {
             send("prices", "coat", price);
             return cluster.records("prices").get(0).offset() > 0;
         });
+        shown.add("price-0"); // a consumer can get a record before compaction removes it
         cluster.records("prices").forEach(price -> shown.add(price.valueText().orElseThrow()));
 
         assertThat(shown.check().atLeastOnce("prices").isValid()).isTrue();
@@ -211,7 +212,7 @@ class EffectVerdictsTest {
 
     @Test
     void theStrictFormFailsOnADuplicateThatKafkaAllows() {
-        CommandLoop commands = new CommandLoop(ClusterCommands.of(cluster));
+        CommandLoop commands = new CommandLoop(AllCommands.of(cluster));
         assertThatThrownBy(cluster.history()::requireNoFindings).isInstanceOf(IllegalStateException.class);
         cluster.history().start();
         assertThat(commands.obey("check-strictly").line()).startsWith("ok ");

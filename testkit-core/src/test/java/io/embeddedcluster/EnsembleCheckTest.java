@@ -7,7 +7,7 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import io.embeddedcluster.internal.engine.embedded.EmbeddedEngine;
-import io.embeddedcluster.internal.engine.embedded.RunningCluster;
+import io.embeddedcluster.internal.engine.embedded.EmbeddedNodes;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
@@ -180,10 +180,10 @@ class EnsembleCheckTest {
     }
 
     /** A cluster, with access to the inside of its nodes. */
-    private record ClusterAndItsInside(Cluster cluster, RunningCluster running) implements AutoCloseable {
+    private record ClusterAndItsInside(Cluster cluster, EmbeddedNodes running) implements AutoCloseable {
 
         private static ClusterAndItsInside start() {
-            RunningCluster running = RunningCluster.start(
+            EmbeddedNodes running = EmbeddedNodes.start(
                     new ClusterPlan(0, 1, 3, 0, "", List.of(), Map.of(), Map.of(), "", ClientAccess.OPEN, 0, 0, 0));
             return new ClusterAndItsInside(new Cluster(new EmbeddedEngine(running)), running);
         }

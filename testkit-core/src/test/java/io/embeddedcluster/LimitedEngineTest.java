@@ -105,7 +105,7 @@ class LimitedEngineTest {
     @Test
     void scheduleNamesTheCapabilityThatTheEngineLacks() {
         FaultSchedule schedule = cluster.faults().schedule(1);
-        assertLacks(schedule::start, "a schedule of faults", KafkaCapability.METADATA);
+        assertLacks(schedule::start, "KILL_LEADER in a schedule of faults", KafkaCapability.METADATA);
         Cluster described = new Cluster(new LimitedEngine(Set.of(KafkaCapability.METADATA, NodeCapability.PAUSE)));
         assertLacks(
                 described.faults().schedule(1).with(FaultKind.PAUSE, FaultKind.SLOW_DISK)::start,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.reflect.Modifier;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +23,6 @@ import org.junit.jupiter.api.Test;
 class PublishedApiTest {
 
     private static final Path FILE = Path.of("src/test/resources/io/embeddedcluster/published/api.txt");
-
-    private static final List<String> MODULES =
-            List.of("testkit-runtime", "testkit-core", "testkit-junit5", "testkit-spring");
 
     private static final String OFFER = "  + ";
     private static final String DEMAND = "  - ";
@@ -67,8 +65,8 @@ class PublishedApiTest {
 
     private static SortedMap<String, TypeShape> today() throws IOException {
         SortedMap<String, TypeShape> types = new TreeMap<>();
-        for (String module : MODULES) {
-            Path classes = Path.of("..", module, "target", "classes");
+        for (Path module : modules()) {
+            Path classes = module.resolve("target/classes");
             try (Stream<Path> files = Files.walk(classes)) {
                 files.map(file -> classes.relativize(file).toString().replace('\\', '/'))
                         .filter(file -> file.endsWith(".class") && !file.contains("/internal/"))
@@ -78,6 +76,20 @@ class PublishedApiTest {
             }
         }
         return types;
+    }
+
+    /** {@return the folders of all modules that a release has} */
+    private static List<Path> modules() throws IOException {
+        List<Path> modules = new ArrayList<>();
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(Path.of(".."), "testkit-*")) {
+            for (Path module : all) {
+                if (Files.isDirectory(module.resolve("src/main/java"))
+                        && Files.readString(module.resolve("pom.xml")).contains("<maven.deploy.skip>false")) {
+                    modules.add(module);
+                }
+            }
+        }
+        return modules;
     }
 
     private static Class<?> load(String name) {

@@ -76,6 +76,10 @@ record TypeShape(SortedSet<String> offers, SortedSet<String> demands) {
                     }
                     if (raw.getName().startsWith(OURS)) {
                         addMembers(raw);
+                    } else if (!raw.isInterface()) {
+                        Stream.<Class<?>>iterate(raw, above -> above != Object.class, Class::getSuperclass)
+                                .filter(Throwable.class::isAssignableFrom)
+                                .forEach(above -> offers.add("is " + text(above.getName())));
                     }
                 });
     }

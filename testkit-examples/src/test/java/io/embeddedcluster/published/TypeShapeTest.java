@@ -2,7 +2,7 @@ package io.embeddedcluster.published;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.engine.Engine;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -60,7 +60,7 @@ class TypeShapeTest {
     }
 
     interface StoreWithInternals extends Store {
-        ClusterHandle internals();
+        Engine internals();
     }
 
     @Test

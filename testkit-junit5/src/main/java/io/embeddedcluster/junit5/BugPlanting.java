@@ -5,6 +5,7 @@ import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import io.embeddedcluster.internal.junit.TestAnnotations;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -31,7 +32,6 @@ final class BugPlanting implements BeforeEachCallback, AfterEachCallback {
         }
         Cluster cluster = ClusterDeclaration.find(KafkaSystem.INSTANCE, test)
                 .orElseThrow(() -> misuse(test, "there is no cluster (expected: @EmbeddedCluster)"))
-                .cluster()
                 .cluster();
         if (!cluster.supports(EngineCapability.PLANTED_BUGS)) {
             throw new TestAbortedException("the cluster's engine lacks " + EngineCapability.PLANTED_BUGS);

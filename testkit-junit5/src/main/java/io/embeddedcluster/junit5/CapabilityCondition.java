@@ -3,9 +3,9 @@ package io.embeddedcluster.junit5;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.EngineCapability;
-import io.embeddedcluster.internal.handle.KafkaHandle;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.ClusterRequest;
+import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
     /** Asks the engine before the cluster starts. The runs of a {@link ClusterTemplate} may have different engines. */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        Optional<ClusterDeclaration<KafkaHandle>> declaration = ClusterRuns.haveOwnClusters(context)
+        Optional<ClusterDeclaration<Cluster>> declaration = ClusterRuns.haveOwnClusters(context)
                 ? Optional.empty()
                 : ClusterDeclaration.find(KafkaSystem.INSTANCE, context);
         return declaration
@@ -38,7 +38,7 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
     }
 
     /** {@return a builder with the engine of the requested cluster} */
-    private static ClusterBuilder engineOf(ClusterRequest<KafkaHandle> request, ExtensionContext context) {
+    private static ClusterBuilder engineOf(ClusterRequest<Cluster> request, ExtensionContext context) {
         Map<String, String> settings = KafkaClusterSpec.PARAMETERS
                 .read(context::getConfigurationParameter)
                 .settings();
@@ -59,7 +59,6 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
         Cluster cluster = ClusterDeclaration.find(KafkaSystem.INSTANCE, context)
                 .orElseThrow(() -> new ExtensionConfigurationException("@RequiresCapability on "
                         + context.getRequiredTestMethod() + ": there is no cluster (expected: @EmbeddedCluster)"))
-                .cluster()
                 .cluster();
         reasonToSkip(context, cluster::supports).ifPresent(reason -> {
             throw new TestAbortedException(reason);

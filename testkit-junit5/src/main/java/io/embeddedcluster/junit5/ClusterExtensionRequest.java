@@ -1,7 +1,7 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
-import io.embeddedcluster.internal.handle.KafkaHandle;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.internal.junit.Scope;
@@ -12,23 +12,23 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** The cluster that a {@link ClusterExtension} in a field of a test class describes. */
 record ClusterExtensionRequest(ClusterExtension extension, ClusterBuilder builder, Class<?> testClass, Scope scope)
-        implements ClusterRequest<KafkaHandle> {
+        implements ClusterRequest<Cluster> {
 
     /** The builder validates its values when it starts the cluster. */
     @Override
     public void check(ClusterDefaults defaults) {}
 
     @Override
-    public Optional<ClusterSpec<KafkaHandle>> shared(ClusterDefaults defaults) {
+    public Optional<ClusterSpec<Cluster>> shared(ClusterDefaults defaults) {
         return Optional.empty();
     }
 
     @Override
-    public StoredCluster<KafkaHandle> start(ClusterDefaults defaults) {
+    public StoredCluster<Cluster> start(ClusterDefaults defaults) {
         try {
-            return StoredCluster.of(new KafkaHandle(builder.defaultSeed(defaults.seed())
+            return StoredCluster.of(builder.defaultSeed(defaults.seed())
                     .defaultSettings(defaults.settings())
-                    .start()));
+                    .start());
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(this + ": " + e.getMessage(), e);
         }

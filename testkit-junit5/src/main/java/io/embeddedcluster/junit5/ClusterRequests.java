@@ -1,6 +1,6 @@
 package io.embeddedcluster.junit5;
 
-import io.embeddedcluster.internal.handle.KafkaHandle;
+import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.internal.junit.Scope;
 import java.lang.reflect.AnnotatedElement;
@@ -25,8 +25,8 @@ final class ClusterRequests {
      * @param usedBy the test or class that needs the cluster
      * @throws ExtensionConfigurationException if the place declares several clusters
      */
-    static Optional<ClusterRequest<KafkaHandle>> at(ExtensionContext place, ExtensionContext usedBy) {
-        List<ClusterRequest<KafkaHandle>> requests = new ArrayList<>();
+    static Optional<ClusterRequest<Cluster>> at(ExtensionContext place, ExtensionContext usedBy) {
+        List<ClusterRequest<Cluster>> requests = new ArrayList<>();
         Optional<AnnotatedElement> element = place.getElement();
         AnnotationSupport.findAnnotation(element, EmbeddedCluster.class)
                 .or(() -> ClusterRuns.clusterOf(place))
@@ -47,8 +47,8 @@ final class ClusterRequests {
      * JUnit knows extensions in static fields from the start. It knows extensions in instance fields only after it has created an instance
      * for a test.
      */
-    private static List<ClusterRequest<KafkaHandle>> ofFields(Class<?> testClass, ExtensionContext usedBy) {
-        List<ClusterRequest<KafkaHandle>> requests = new ArrayList<>();
+    private static List<ClusterRequest<Cluster>> ofFields(Class<?> testClass, ExtensionContext usedBy) {
+        List<ClusterRequest<Cluster>> requests = new ArrayList<>();
         AnnotationSupport.findAnnotatedFieldValues(testClass, RegisterExtension.class, ClusterExtension.class)
                 .forEach(extension -> requests.add(extension.request(testClass, Scope.CLASS)));
         boolean isForAllTests = usedBy.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS));

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.internal.junit.TestAnnotations;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Objects;

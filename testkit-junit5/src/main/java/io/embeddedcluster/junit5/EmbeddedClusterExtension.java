@@ -1,6 +1,5 @@
 package io.embeddedcluster.junit5;
 
-import io.embeddedcluster.internal.handle.KafkaHandle;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.SystemExtension;
 import java.lang.reflect.Field;
@@ -27,14 +26,6 @@ class EmbeddedClusterExtension extends SystemExtension {
         return ClusterDeclaration.find(KafkaSystem.INSTANCE, context)
                 .filter(declaration -> declaration.request() instanceof ClusterExtensionRequest)
                 .isEmpty();
-    }
-
-    @Override
-    public void afterEach(ExtensionContext context) {
-        super.afterEach(context);
-        ClusterDeclaration.find(KafkaSystem.INSTANCE, context)
-                .flatMap(ClusterDeclaration::runningCluster)
-                .ifPresent(KafkaHandle::requireNoUnusedChecks);
     }
 
     @Override

@@ -2,9 +2,7 @@ package io.embeddedcluster.junit5;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.EngineCapability;
-import io.embeddedcluster.internal.handle.KafkaHandle;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
-import io.embeddedcluster.internal.junit.ClusterOwner;
 import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.internal.junit.ClusterSystem;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
@@ -12,13 +10,10 @@ import io.embeddedcluster.internal.junit.InjectedResource;
 import io.embeddedcluster.internal.junit.InjectionPoint;
 import io.embeddedcluster.internal.junit.Scope;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
-import io.embeddedcluster.junit5.internal.KafkaClusterOwner;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
-import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -30,14 +25,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * Describes Kafka, with its brokers and its ZooKeeper ensemble, to {@code internal.junit}, which is the part of the extension for every
  * system.
  */
-final class KafkaSystem implements ClusterSystem<EmbeddedCluster, KafkaHandle> {
+final class KafkaSystem implements ClusterSystem<EmbeddedCluster, Cluster> {
 
     static final KafkaSystem INSTANCE = new KafkaSystem();
-
-    private static final List<KafkaClusterOwner> OWNERS =
-            ServiceLoader.load(KafkaClusterOwner.class, KafkaClusterOwner.class.getClassLoader()).stream()
-                    .map(ServiceLoader.Provider::get)
-                    .toList();
 
     private static final int ZNODES = 30;
 
@@ -70,8 +60,8 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, KafkaHandle> {
     }
 
     @Override
-    public ClusterSpec<KafkaHandle> spec(EmbeddedCluster annotation, ClusterDefaults defaults) {
-        return KafkaClusterSpec.of(annotation, defaults);
+    public ClusterSpec<Cluster> spec(EmbeddedCluster annotation, ClusterDefaults defaults) {
+        return AnnotatedClusters.spec(annotation, defaults);
     }
 
     @Override
@@ -85,8 +75,8 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, KafkaHandle> {
     }
 
     @Override
-    public InjectedResource provide(KafkaHandle cluster, InjectionPoint place) {
-        return ResourceProviders.of(place.type()).provide(ResourceRequest.of(cluster.cluster(), place));
+    public InjectedResource provide(Cluster cluster, InjectionPoint place) {
+        return ResourceProviders.of(place.type()).provide(ResourceRequest.of(cluster, place));
     }
 
     @Override
@@ -95,7 +85,7 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, KafkaHandle> {
     }
 
     @Override
-    public Optional<ClusterRequest<KafkaHandle>> requestAt(ExtensionContext place, ExtensionContext usedBy) {
+    public Optional<ClusterRequest<Cluster>> requestAt(ExtensionContext place, ExtensionContext usedBy) {
         return ClusterRequests.at(place, usedBy);
     }
 
@@ -104,24 +94,9 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, KafkaHandle> {
         return ClusterSystem.super.allowedPlaces() + ", or a ClusterExtension in a static field";
     }
 
-    @Override
-    public Optional<ClusterOwner<KafkaHandle>> otherOwner(ExtensionContext test) {
-        return OWNERS.stream()
-                .filter(owner -> owner.owns(test))
-                .<ClusterOwner<KafkaHandle>>map(owner -> owner)
-                .findFirst();
-    }
-
-    /** A chaos test has a history without asking for it. */
-    @Override
-    public boolean keepsFailure(ExtensionContext test) {
-        return AnnotationSupport.isAnnotated(test.getTestMethod(), ChaosTest.class);
-    }
-
     /** {@return the znodes of the test; a cluster without brokers shows all znodes in its description} */
     @Override
-    public String details(KafkaHandle kafka) {
-        Cluster cluster = kafka.cluster();
+    public String details(Cluster cluster) {
         if (cluster.brokers().isEmpty() || !cluster.supports(EngineCapability.ZNODES)) {
             return "";
         }

@@ -1,7 +1,6 @@
 package io.embeddedcluster.junit5;
 
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.internal.handle.KafkaHandle;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
@@ -43,7 +42,7 @@ public final class PropertyClusters
     private static final int PROXIMITY = -20;
 
     /** The running clusters. The key is the property or class that owns the cluster, or the spec of a shared cluster. */
-    private final Map<Object, StoredCluster<KafkaHandle>> clusters = new HashMap<>();
+    private final Map<Object, StoredCluster<Cluster>> clusters = new HashMap<>();
 
     @Override
     public PropagationMode propagateTo() {
@@ -72,7 +71,6 @@ public final class PropertyClusters
 
     private Cluster cluster(Declaration declared) {
         return clusters.computeIfAbsent(declared.owner(), owner -> StoredCluster.start(declared.spec()))
-                .cluster()
                 .cluster();
     }
 
@@ -84,7 +82,7 @@ public final class PropertyClusters
     /** Removes the faults of each try, so that they do not affect the next one. jqwik may repeat a failed try with smaller values. */
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor aTry, List<Object> parameters) {
-        StoredCluster<KafkaHandle> stored = Declaration.find(context)
+        StoredCluster<Cluster> stored = Declaration.find(context)
                 .map(Declaration::owner)
                 .map(clusters::get)
                 .orElse(null);
@@ -126,7 +124,7 @@ public final class PropertyClusters
     }
 
     private void close(Object owner) {
-        StoredCluster<KafkaHandle> stored = clusters.remove(owner);
+        StoredCluster<Cluster> stored = clusters.remove(owner);
         if (stored != null) {
             stored.close();
         }
@@ -151,7 +149,7 @@ public final class PropertyClusters
 
         private static Optional<Declaration> of(
                 EmbeddedCluster annotation, AnnotatedElement place, LifecycleContext context) {
-            KafkaClusterSpec spec = KafkaClusterSpec.of(annotation, KafkaClusterSpec.PARAMETERS.readFromJvm());
+            KafkaClusterSpec spec = AnnotatedClusters.spec(annotation, KafkaClusterSpec.PARAMETERS.readFromJvm());
             return switch (annotation.scope()) {
                 case CLASS -> Optional.of(new Declaration(place, spec));
                 case METHOD ->

@@ -286,7 +286,7 @@ class BadInputTest {
                         "runs = 0 (expected: at least 1)",
                         "everyMillis = -1 (expected: at least 1)",
                         "shrinkSeconds = -1 (expected: not negative)",
-                        "there is no cluster (expected: @EmbeddedCluster)");
+                        "there is no cluster (expected: @EmbeddedCluster, or the annotation of another system)");
     }
 
     static class ChaosTestCase {

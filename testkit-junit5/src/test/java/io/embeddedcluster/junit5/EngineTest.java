@@ -7,6 +7,7 @@ import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
+import io.embeddedcluster.world.Storm;
 import java.util.Map;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooKeeper;
@@ -123,13 +124,12 @@ class EngineTest {
     @EmbeddedCluster(engine = LIMITED)
     static class ChaosTestCase {
 
-        @ChaosTest(runs = 1)
-        void scheduleNamesItsKinds(Cluster cluster) {
-            assertThat(cluster.faults().active())
-                    .singleElement()
-                    .asString()
-                    .contains("KILL_LEADER", "SLOW_DOWN")
-                    .doesNotContain("SLOW_DISK", "CRASH_AT_WRITE");
+        @ChaosTest(runs = 1, everyMillis = 10)
+        void scheduleLeavesDisksAlone(Cluster cluster, Storm storm) {
+            cluster.await().until("the storm is over", () -> !storm.lastsFor(15));
+            assertThat(cluster.journal().entries())
+                    .noneMatch(entry ->
+                            entry.kind().equals("fault") && entry.detail().contains("disk"));
         }
     }
 

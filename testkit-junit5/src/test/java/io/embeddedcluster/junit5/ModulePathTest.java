@@ -76,7 +76,7 @@ class ModulePathTest {
 
     /** The libraries that the testkit and JUnit need. The modules of the testkit become jars in this test. */
     private static final Pattern JARS = Pattern.compile(
-            "(testkit|netty|slf4j-api|gson|re2j|jspecify|junit-jupiter|junit-platform-(commons|engine|launcher)"
+            "(testkit-(runtime|core|junit5)|netty|slf4j-api|gson|re2j|jspecify|junit-jupiter|junit-platform-(commons|engine|launcher)"
                     + "|opentest4j|apiguardian).*\\.jar");
 
     @TempDir

@@ -208,8 +208,7 @@ class ShrinkingTest {
 
     @Test
     void thereIsNoRerunWithoutAKnownState() {
-        assertNoRerun(
-                Runs.of(StaticFieldTestCase.class), "a static field, a @BeforeAll method or Spring has the cluster");
+        assertNoRerun(Runs.of(StaticFieldTestCase.class), "a static field or a @BeforeAll method has the cluster");
         assertNoRerun(Runs.of(OneInstanceTestCase.class), "all runs use the same test instance");
         assertNoRerun(Runs.inParallel(FailingTestCase.class), "@Execution(SAME_THREAD)");
     }

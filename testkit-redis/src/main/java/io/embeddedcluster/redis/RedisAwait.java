@@ -1,37 +1,34 @@
 package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.engine.Polling;
-import io.embeddedcluster.internal.fault.Durations;
+import io.embeddedcluster.world.Await;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits for a condition of Redis servers, with a deadline in real time. If the condition does not become true in time, an {@link
- * IllegalStateException} names the condition and shows the state of the servers.
+ * Waits for a condition of Redis servers, with a deadline in real time. If the condition does not become true in time, a {@link
+ * io.embeddedcluster.world.ClusterStateException} names the condition and shows the state of the servers.
  *
  * <p>Immutable. Threading: any thread.
  */
-public final class RedisAwait {
-
-    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+public final class RedisAwait implements Await {
 
     private final RedisCluster redis;
-    private final Duration timeout;
+    private final Await general;
 
-    RedisAwait(RedisCluster redis, Duration timeout) {
+    RedisAwait(RedisCluster redis, Await general) {
         this.redis = redis;
-        this.timeout = timeout;
+        this.general = general;
     }
 
-    /**
-     * Returns the same conditions with another deadline.
-     *
-     * @param timeout more than zero, at most a hundred years; 30 seconds by default
-     */
+    @Override
     public RedisAwait atMost(Duration timeout) {
-        Durations.requirePositive("timeout", timeout);
-        return new RedisAwait(redis, timeout);
+        return new RedisAwait(redis, general.atMost(timeout));
+    }
+
+    @Override
+    public void isRecovered() {
+        general.isRecovered();
     }
 
     /** Waits until clients can read and write all keys. */
@@ -60,21 +57,9 @@ public final class RedisAwait {
         return slot(redis.slotOf(key));
     }
 
-    /**
-     * Waits for any condition.
-     *
-     * @param what the condition in words, for example {@code "all orders are shipped"}
-     */
+    @Override
     public void until(String what, BooleanSupplier condition) {
-        boolean isTrue = Polling.await(what, timeout, () -> {
-            if (redis.isClosed()) {
-                throw new IllegalStateException("waited until " + what + ", but the cluster was closed");
-            }
-            return condition.getAsBoolean();
-        });
-        if (!isTrue) {
-            throw new IllegalStateException("waited " + timeout + " until " + what + ", in vain\n" + redis.describe());
-        }
+        general.until(what, condition);
     }
 
     /** Waits for the master of one slot. */

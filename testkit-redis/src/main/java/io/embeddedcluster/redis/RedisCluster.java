@@ -1,12 +1,17 @@
 package io.embeddedcluster.redis;
 
+import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.history.Journal;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,17 +28,19 @@ import java.util.stream.Collectors;
  *
  * <p>Threading: any thread.
  */
-public final class RedisCluster extends EngineHandle {
+public final class RedisCluster implements RunningCluster {
 
-    private final RedisEngine engine;
+    private final ServersEngine engine;
+    private final EngineHandle general;
     private final RedisFaults faults;
     private final Optional<String> password;
 
-    RedisCluster(RedisEngine engine, Optional<String> password) {
-        super(engine, RedisFaults.NO_RECORD_FILES);
+    RedisCluster(ServersEngine engine, Optional<String> password) {
+        this.general = new EngineHandle(engine);
         this.engine = engine;
         this.password = password;
-        this.faults = new RedisFaults(engine, activeFaults(), this::nodes);
+        this.faults = new RedisFaults(engine, general);
+        ClusterParts.register(this, general.faults());
     }
 
     /** {@return a builder for new servers} */
@@ -46,9 +53,9 @@ public final class RedisCluster extends EngineHandle {
         return faults;
     }
 
-    /** {@return conditions to wait for} */
+    @Override
     public RedisAwait await() {
-        return new RedisAwait(this, RedisAwait.DEFAULT_TIMEOUT);
+        return new RedisAwait(this, ConditionAwait.of(List.of(ClusterParts.of(this)), this::describe));
     }
 
     /** {@return whether the servers are a Redis Cluster, in which each master has a part of the keys} */
@@ -116,42 +123,63 @@ public final class RedisCluster extends EngineHandle {
     }
 
     /** {@return what the clients have asked and were answered} It is off unless the test has asked for it, or calls {@link History#start()}. */
+    @Override
     public History history() {
         return engine.history();
     }
 
-    @Override
+    /** {@return the {@link #history()} if the servers record it} */
     public Optional<History> recordedHistory() {
-        return Optional.of(history()).filter(History::isRecording);
+        return ClusterParts.of(this).recordedHistory();
     }
 
     /** Starts these servers unless they run already. If all servers run then, waits until they serve all keys and the replicas have caught up. */
-    @Override
     public void restart(List<? extends ClusterNode> absent) {
-        super.restart(absent);
-        if (!absent.isEmpty() && nodes().stream().allMatch(node -> node.isRunning() && !node.isPaused())) {
-            await().until("all servers have recovered", () -> topology().hasRecovered());
-        }
+        ClusterParts.of(this).target().restart(absent);
     }
 
-    /** Leaves the writes that are lost by now out of {@link #lostWrites()} and of the findings. JUnit calls this between two tests. */
     @Override
-    public void forgetEarlierTests() {
-        engine.forgetLosses();
+    public long seed() {
+        return general.seed();
+    }
+
+    @Override
+    public List<ClusterNode> nodes() {
+        return general.nodes();
+    }
+
+    @Override
+    public Journal journal() {
+        return general.journal();
+    }
+
+    /**
+     * Checks that the servers kept the promises of Redis: a synced write survives a restart, a write that {@code WAIT} has confirmed survives the
+     * promotion of its replica, a slot has one master in each epoch, and a replica that has caught up has the data of its master. Redis allows
+     * other losses, which {@link #lostWrites()} lists. The engine {@code redis} compares only the replicas.
+     *
+     * @return the result, without anomalies
+     * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken
+     * @throws IllegalStateException if no running master has the slot of a write
+     */
+    @Override
+    public CheckResult check() {
+        return general.check();
+    }
+
+    @Override
+    public void close() {
+        general.close();
     }
 
     @Override
     public String describe() {
-        return super.describe() + (engine.isClosed() ? "" : engine.topology().describe());
+        return general.describe() + (engine.isClosed() ? "" : engine.topology().describe());
     }
 
     Topology topology() {
         engine.requireOpen();
         return engine.topology();
-    }
-
-    boolean isClosed() {
-        return engine.isClosed();
     }
 
     /**
@@ -160,9 +188,18 @@ public final class RedisCluster extends EngineHandle {
      * writes. With JUnit, the list leaves out the losses of earlier tests, unless the class orders its methods.
      *
      * @throws IllegalStateException if no running master has the slot of a write
+     * @throws UnsupportedOperationException with the engine {@code redis}
      */
     public List<LostWrite> lostWrites() {
         engine.requireOpen();
-        return engine.lostWrites();
+        return engine.lostWrites().stream()
+                .map(lost -> new LostWrite(
+                        lost.node(),
+                        lost.command(),
+                        lost.key(),
+                        lost.offset(),
+                        LossCause.valueOf(lost.cause().name()),
+                        lost.story()))
+                .toList();
     }
 }

@@ -6,6 +6,10 @@ import io.embeddedcluster.internal.host.live.Preloader;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.script.NativeLua;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.redis.internal.real.RealRedisEngine;
+import io.embeddedcluster.redis.internal.real.RedisProgram;
+import io.embeddedcluster.redis.internal.real.ServerPlan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,9 +32,9 @@ public final class RedisClusterBuilder {
     /** The largest number of replicas of one master. */
     public static final int MAX_REPLICAS = 5;
 
-    /** The configs that follow from the number of servers. */
     private static final AtomicBoolean IS_FIRST = new AtomicBoolean(true);
 
+    /** The configs that follow from the number of servers. */
     private static final Set<String> OWN_CONFIGS = Set.of("cluster-enabled", "replicaof");
 
     private final Map<String, String> config = new TreeMap<>(Map.of("cluster-node-timeout", "1000"));
@@ -39,6 +43,8 @@ public final class RedisClusterBuilder {
     private OptionalInt replicasPerMaster = OptionalInt.empty();
     private boolean hasHistory;
     private long seed;
+    private Optional<String> engine = Optional.empty();
+    private Map<String, String> defaultSettings = Map.of();
 
     RedisClusterBuilder() {}
 
@@ -116,27 +122,74 @@ public final class RedisClusterBuilder {
         return this;
     }
 
-    /** Starts the servers, and returns when they serve clients. */
+    /**
+     * Selects which servers run. By default, the setting {@code embeddedredis.engine} decides.
+     *
+     * @param name {@code embedded} for the servers of the testkit, or {@code redis} for processes of {@code redis-server} or {@code valkey-server}
+     * @throws IllegalArgumentException if there is no such engine
+     */
+    public RedisClusterBuilder engine(String name) {
+        engine = Optional.of(RedisProgram.requireEngine("engine", name));
+        return this;
+    }
+
+    /** Sets the settings of a run, such as {@code embeddedredis.engine}. System properties and environment variables supply the other settings. */
+    public RedisClusterBuilder defaultSettings(Map<String, String> settings) {
+        defaultSettings = Map.copyOf(settings);
+        return this;
+    }
+
+    /**
+     * Starts the servers, and returns when they serve clients.
+     *
+     * @throws IllegalArgumentException if the engine cannot record the history that was asked for
+     * @throws IllegalStateException if the machine lacks the program of the engine {@code redis}
+     */
     public RedisCluster start() {
-        return IS_FIRST.getAndSet(false)
+        boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
+        if (engine.orElseGet(() -> RedisProgram.defaultEngine(defaultSettings)).equals(RedisProgram.REAL)) {
+            return startRealServers(isRecorded);
+        }
+        RedisCluster redis = IS_FIRST.getAndSet(false)
                 ? Preloader.during(
                         this::startServers, RedisClusterBuilder.class.getClassLoader(), List.of(() -> NativeLua.load()))
                 : startServers();
-    }
-
-    private RedisCluster startServers() {
-        boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
-        int masterCount = masters.orElse(3);
-        RedisEngine engine = isCluster
-                ? RedisEngine.cluster(
-                        seed, masterCount, masterCount * (1 + replicasPerMaster.orElse(1)), withDefaults())
-                : new RedisEngine(seed, replicasPerMaster.orElse(0), withDefaults());
-        RedisCluster redis = new RedisCluster(
-                engine, Optional.ofNullable(config.get("requirepass")).filter(password -> !password.isEmpty()));
         if (isRecorded) {
             redis.history().start();
         }
         return redis;
+    }
+
+    private RedisCluster startServers() {
+        return handle(
+                isCluster
+                        ? RedisEngine.cluster(seed, masterCount(), serverCount(), withDefaults())
+                        : new RedisEngine(seed, serverCount() - 1, withDefaults()));
+    }
+
+    private RedisCluster startRealServers(boolean isRecorded) {
+        if (isRecorded || config.containsKey("aof-sync-on-wait")) {
+            throw new IllegalArgumentException((isRecorded ? "history: true" : "config: aof-sync-on-wait")
+                    + " with the engine redis (expected: the engine embedded, which alone has it)");
+        }
+        Map<String, String> all = new TreeMap<>(config);
+        all.putIfAbsent("appendonly", "yes");
+        return handle(RealRedisEngine.start(
+                RedisProgram.find(defaultSettings),
+                new ServerPlan(isCluster, masterCount(), serverCount(), all, seed)));
+    }
+
+    private int masterCount() {
+        return masters.orElse(3);
+    }
+
+    private int serverCount() {
+        return masterCount() * (1 + replicasPerMaster.orElse(isCluster ? 1 : 0));
+    }
+
+    private RedisCluster handle(ServersEngine servers) {
+        return new RedisCluster(
+                servers, Optional.ofNullable(config.get("requirepass")).filter(password -> !password.isEmpty()));
     }
 
     /** Clients such as Redisson wait for an append-only file if they see one. They must not wait long for a file that the test has not asked for. */

@@ -4,7 +4,6 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.RequestChoice;
-import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.data.Glob;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
@@ -13,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Injects faults into the requests of one command. Immutable. Threading: any thread but an event loop. */
-public final class RedisCommandFaults extends RequestInjector<RedisCommandFaults> {
+public final class RedisCommandFaults extends CommandFaults<RedisCommandFaults> {
 
     private final String command;
     private final Optional<String> selectedKey;
@@ -25,7 +24,7 @@ public final class RedisCommandFaults extends RequestInjector<RedisCommandFaults
     }
 
     @Override
-    protected RedisCommandFaults with(RequestChoice other) {
+    RedisCommandFaults with(RequestChoice other) {
         return new RedisCommandFaults(other, command, selectedKey);
     }
 
@@ -44,7 +43,8 @@ public final class RedisCommandFaults extends RequestInjector<RedisCommandFaults
         Predicate<RequestSubject> isWanted = named ->
                 named.name().equals(key) || (isPattern && new Glob(Bytes.of(key)).matches(Bytes.of(named.name())));
         return new RedisCommandFaults(
-                choice().about(
+                requests.choice()
+                        .about(
                                 "key",
                                 key,
                                 request -> request.subjects().stream().anyMatch(isWanted)),
@@ -59,7 +59,7 @@ public final class RedisCommandFaults extends RequestInjector<RedisCommandFaults
      * @param error with its code as the first word, as in {@code LOADING Redis is loading the dataset in memory}
      */
     public Fault answer(String error) {
-        return answerWithError(error);
+        return requests.answerWithError(error);
     }
 
     /**

@@ -1,33 +1,100 @@
 package io.embeddedcluster.redis;
 
+import io.embeddedcluster.fault.CertificateFaults;
+import io.embeddedcluster.fault.Clients;
+import io.embeddedcluster.fault.ClockFaults;
+import io.embeddedcluster.fault.ClusterFaults;
+import io.embeddedcluster.fault.DiskFaults;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
-import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.fault.RecordFiles;
-import io.embeddedcluster.redis.internal.engine.RedisEngine;
-import java.util.Collection;
-import java.util.function.Supplier;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 
 /** Injects faults into Redis servers. Threading: any thread but an event loop. */
-public final class RedisFaults extends FaultInjector {
+public final class RedisFaults implements ClusterFaults {
 
-    /** Refuses the faults that damage the records of a topic. */
-    static final RecordFiles NO_RECORD_FILES = (node, topic) -> {
-        throw new IllegalArgumentException(
-                "topic: " + topic + ", but Redis has no topics (expected: another fault of the disk, such as tears)");
-    };
+    private final ServersEngine engine;
+    private final EngineHandle handle;
+    private final FaultInjector general;
 
-    private final RedisEngine engine;
-    private final ActiveFaults active;
-
-    RedisFaults(RedisEngine engine, ActiveFaults active, Supplier<? extends Collection<? extends FaultTarget>> nodes) {
-        super(engine, active, nodes, NO_RECORD_FILES);
+    RedisFaults(ServersEngine engine, EngineHandle handle) {
         this.engine = engine;
-        this.active = active;
+        this.handle = handle;
+        this.general = handle.faults();
     }
 
-    /** Selects a server, to inject faults into its work. */
+    /**
+     * Selects a server, to inject faults into its work.
+     *
+     * @throws IllegalArgumentException if the node is not one of these servers
+     */
     public RedisNodeFaults on(FaultTarget node) {
-        return new RedisNodeFaults(engine, active, nodeName(node));
+        return new RedisNodeFaults(engine, handle, general.nodeName(node));
+    }
+
+    @Override
+    public Fault split(Set<? extends FaultTarget> oneSide, Set<? extends FaultTarget> otherSide) {
+        return general.split(oneSide, otherSide);
+    }
+
+    @Override
+    public Fault isolate(FaultTarget node) {
+        return general.isolate(node);
+    }
+
+    @Override
+    public Fault lag(FaultTarget node, Duration latency) {
+        return general.lag(node, latency);
+    }
+
+    @Override
+    public LinkFaults link(FaultTarget from, FaultTarget to) {
+        return general.link(from, to);
+    }
+
+    @Override
+    public LinkFaults between(FaultTarget one, FaultTarget other) {
+        return general.between(one, other);
+    }
+
+    @Override
+    public Clients clients() {
+        return general.clients();
+    }
+
+    @Override
+    public DiskFaults disk(FaultTarget node) {
+        return general.disk(node);
+    }
+
+    @Override
+    public ClockFaults clock(FaultTarget node) {
+        return general.clock(node);
+    }
+
+    @Override
+    public CertificateFaults certificate(FaultTarget node) {
+        return general.certificate(node);
+    }
+
+    @Override
+    public FaultSchedule schedule(long seed) {
+        return general.schedule(seed);
+    }
+
+    @Override
+    public void heal() {
+        general.heal();
+    }
+
+    @Override
+    public List<Fault> active() {
+        return general.active();
     }
 }

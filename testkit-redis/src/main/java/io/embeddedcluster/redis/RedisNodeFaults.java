@@ -1,28 +1,52 @@
 package io.embeddedcluster.redis;
 
+import io.embeddedcluster.fault.CrashPoints;
+import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.MessageFaults;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.NodeInjector;
 import io.embeddedcluster.redis.internal.command.CommandNames;
-import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
 /** Injects faults into the work of a server. Immutable. Threading: any thread but an event loop. */
-public final class RedisNodeFaults extends NodeInjector {
+public final class RedisNodeFaults {
 
-    private final RedisEngine engine;
+    private final ServersEngine engine;
     private final ActiveFaults active;
+    private final NodeInjector general;
     private final String node;
 
-    RedisNodeFaults(RedisEngine engine, ActiveFaults active, String node) {
-        super(engine, active, Set.of(node));
+    RedisNodeFaults(ServersEngine engine, EngineHandle handle, String node) {
         this.engine = engine;
-        this.active = active;
+        this.active = handle.activeFaults();
+        this.general = handle.on(node);
         this.node = node;
+    }
+
+    /** Selects the moments at which this server writes an event into the journal, such as {@code Event.ofKind("became-master")}. */
+    public CrashPoints at(Event event) {
+        return general.at(event);
+    }
+
+    /**
+     * Slows the server down, as if other programs used its processor.
+     *
+     * @param factor how many times as long all its work takes; above 1, at most 1,000
+     */
+    public Fault slowDown(double factor) {
+        return general.slowDown(factor);
+    }
+
+    /** Selects the messages that this server sends to subscribers, and the invalidations for the caches of clients. */
+    public MessageFaults messages() {
+        return general.messages();
     }
 
     /**
@@ -37,7 +61,7 @@ public final class RedisNodeFaults extends NodeInjector {
             throw new IllegalArgumentException("command: " + name + " (expected: the first word of a command, such as "
                     + SimilarNames.of(command.split(" ", 2)[0], CommandNames.all()) + ")");
         }
-        return new RedisCommandFaults(requests(command, Set.of(command)), command, Optional.empty());
+        return new RedisCommandFaults(general.requests(command, Set.of(command)), command, Optional.empty());
     }
 
     /**
@@ -47,9 +71,10 @@ public final class RedisNodeFaults extends NodeInjector {
      *
      * @return the fault, which fires with each such answer
      * @throws IllegalStateException if the servers are no cluster, or if this server is down or paused
+     * @throws UnsupportedOperationException with the engine {@code redis}
      */
     public Fault freezeTopology() {
-        String description = "frozen topology at " + nodes();
+        String description = "frozen topology at " + general.nodes();
         active.require(NodeCapability.REQUEST_FAULTS, description);
         return active.add(description, engine.freezeTopology(node));
     }

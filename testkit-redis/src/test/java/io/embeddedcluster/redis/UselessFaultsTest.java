@@ -27,9 +27,9 @@ class UselessFaultsTest {
                 .hasMessageContaining("first word of a command, such as CLUSTER");
         assertThatThrownBy(() -> master.command("PING").key("cart")).hasMessageContaining("PING has no keys");
         assertThatThrownBy(() -> redis.faults().disk(redis.node(1)).flipsBit("cart"))
-                .hasMessageContaining("Redis has no topics");
+                .hasMessageContaining("redis-1 has no topics");
         assertThatThrownBy(() -> redis.faults().disk(redis.node(1)).misdirects("cart"))
-                .hasMessageContaining("Redis has no topics");
+                .hasMessageContaining("redis-1 has no topics");
         assertThatThrownBy(redis.history()::findings).hasMessageContaining("record no history");
     }
 

@@ -94,6 +94,15 @@ public interface ClusterFaults {
         throw LaterMethod.missingIn(this, "certificate");
     }
 
+    /**
+     * Returns a schedule of random faults for this cluster, which has not started yet.
+     *
+     * @param seed selects the faults and their nodes
+     */
+    default FaultSchedule schedule(long seed) {
+        throw LaterMethod.missingIn(this, "schedule");
+    }
+
     /** Closes all faults that are in force. */
     void heal();
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.fault;
 
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.journal.Vocabularies;
 import java.util.function.Predicate;
 
 /**
@@ -39,12 +40,12 @@ public record Event(String description, Predicate<JournalEntry> matches) {
     }
 
     /**
-     * Returns the event that the journal records under this kind, such as {@code isr-changed} or {@code broker-registered}.
+     * Returns the event that the journal records under this kind, such as Kafka's {@code isr-changed} or Redis's {@code became-master}.
      *
-     * @throws IllegalArgumentException if the journal has no such kind; the message lists all kinds
+     * @throws IllegalArgumentException if no system on the class path has such a kind; the message lists all kinds
      */
     public static Event ofKind(String kind) {
-        JournalKinds.require(kind);
+        Vocabularies.requireKind(kind);
         return new Event(kind, entry -> entry.kind().equals(kind));
     }
 

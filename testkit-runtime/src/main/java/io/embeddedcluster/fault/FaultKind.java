@@ -1,41 +1,41 @@
 package io.embeddedcluster.fault;
 
-/** A kind of fault that a {@link FaultSchedule} injects and later removes. */
+/** A kind of fault that a {@link FaultSchedule} injects and later removes. In a cluster with brokers, "a node" is a broker. */
 public enum FaultKind {
-    /** Kills the leader of a partition. */
+    /** Kills the leader of a partition, a Redis master, or the leader of an ensemble without brokers. */
     KILL_LEADER,
     /** Kills the controller. */
     KILL_CONTROLLER,
     /** Kills the leader of the quorum, if the other quorum nodes can continue without it. */
     KILL_QUORUM_LEADER,
-    /** Shuts a broker down in order, as a rolling restart does. */
+    /** Shuts a node down in order, as a rolling restart does. */
     SHUTDOWN,
     /**
-     * Cuts the power of a broker, which loses all data that it had not synced. The schedule does this only if other brokers have each
+     * Cuts the power of a node, which loses all data that it had not synced. A broker gets this fault only if other brokers have each
      * record too.
      */
     POWER_LOSS,
-    /** Pauses a broker. */
+    /** Pauses a node. */
     PAUSE,
-    /** Splits a broker from all other nodes. */
+    /** Splits a node from all other nodes, or the only node from its clients. */
     SPLIT,
-    /** Delays everything that is sent to a broker. */
+    /** Delays everything that is sent to a node. */
     LAG,
-    /** Resets the connections of all clients to a broker. */
+    /** Resets the connections of all clients to a node. */
     RESET,
-    /** Makes a broker refuse new connections of clients. */
+    /** Makes a node refuse new connections of clients. */
     REFUSE,
     /**
-     * Resets the connection of a producer instead of sending some answers, so that the producer does not know whether its records were
-     * written.
+     * Resets the connection of a client instead of sending some answers, so that the client does not know whether its requests took
+     * effect. At a broker, this hits only producers.
      */
     LOSE_ANSWERS,
-    /** Kills a broker in the middle of a write. */
+    /** Kills a node in the middle of a write. */
     CRASH_AT_WRITE,
-    /** Slows down everything that a broker does. */
+    /** Slows down everything that a node does. */
     SLOW_DOWN,
-    /** Slows down the disk of a quorum node. */
+    /** Slows down the disk of a node, but not of a broker. */
     SLOW_DISK,
-    /** Sets the wall clock of a broker some minutes ahead. */
+    /** Sets the wall clock of a node some minutes ahead. */
     WRONG_CLOCK
 }

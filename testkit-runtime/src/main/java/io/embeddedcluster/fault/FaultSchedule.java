@@ -3,9 +3,9 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * A sequence of faults that a seed selects. Only one fault is active at a time. The next fault waits until all nodes run, each partition
- * has a leader and all its replicas in sync, and the quorum has answered every broker. So a correct application loses no record and makes
- * progress.
+ * A sequence of faults that a seed selects. Only one fault is active at a time. The next fault waits until all nodes run and
+ * have caught up. For Kafka, each partition has a leader and all its replicas in sync, and the quorum has answered every broker. So a correct
+ * application loses no record and makes progress.
  *
  * <p>Immutable: each method returns a new schedule. {@code toString} returns the code that creates the same schedule. The same seed repeats
  * the faults in the same order, but not their exact timing, which depends on how fast the cluster recovers.

@@ -43,6 +43,7 @@ public interface Faults extends ClusterFaults {
      *
      * @param seed selects the faults
      */
+    @Override
     default FaultSchedule schedule(long seed) {
         throw LaterMethod.missingIn(this, "schedule");
     }

@@ -21,6 +21,15 @@ public interface NodeFaults {
     ZooKeeperRequestFaults request(ZooKeeperRequest request);
 
     /**
+     * Selects the watch events that quorum nodes send to clients.
+     *
+     * @throws IllegalArgumentException if the node is not a quorum node
+     */
+    default MessageFaults watchEvents() {
+        throw LaterMethod.missingIn(this, "watchEvents");
+    }
+
+    /**
      * Selects the moment at which these nodes write an event into the journal, such as {@code at(Event.ofKind("log-truncated"))}. The node
      * itself must write the entry. For example, the controller writes the entry of an election, not the elected broker.
      */

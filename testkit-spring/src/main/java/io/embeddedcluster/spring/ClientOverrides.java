@@ -1,6 +1,6 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.handle.KafkaHandle;
+import io.embeddedcluster.Cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +16,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * Changes Spring Boot's {@code KafkaProperties} after they are bound. The settings of one kind of client have priority over the properties
  * that the testkit adds, and a property source cannot remove a setting, such as the certificates of production in PEM format.
  */
-record ClientOverrides(ApplicationLogin login, Supplier<KafkaHandle> kafka) implements BeanPostProcessor {
+record ClientOverrides(ApplicationLogin login, Supplier<Cluster> kafka) implements BeanPostProcessor {
 
     private static final List<String> CLIENTS = List.of("producer.", "consumer.", "admin.", "streams.");
     private static final List<String> OF_TRUST =
@@ -55,7 +55,7 @@ record ClientOverrides(ApplicationLogin login, Supplier<KafkaHandle> kafka) impl
                 .forEach(name -> properties.setPropertyValue(client + "ssl." + name, null));
         Map<String, String> own = settings(properties, client);
         own.keySet().removeIf(name -> login.replaces(name, isLoginKept));
-        Properties ofCluster = kafka.get().cluster().clientProperties();
+        Properties ofCluster = kafka.get().clientProperties();
         login.access().settingNames().stream()
                 .filter(name -> login.replaces(name, isLoginKept) && ofCluster.containsKey(name))
                 .forEach(name -> own.put(name, ofCluster.getProperty(name)));

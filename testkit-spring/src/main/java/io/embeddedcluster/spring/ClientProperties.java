@@ -1,6 +1,6 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.handle.KafkaHandle;
+import io.embeddedcluster.Cluster;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +10,14 @@ import org.springframework.core.env.EnumerablePropertySource;
  * Gives an application the settings with which its Kafka clients use TLS and log in, as {@code spring.kafka.properties}. The cluster starts
  * when the application first reads one of them.
  */
-final class ClientProperties extends EnumerablePropertySource<Supplier<KafkaHandle>> {
+final class ClientProperties extends EnumerablePropertySource<Supplier<Cluster>> {
 
     private static final String PREFIX = "spring.kafka.properties.";
 
     private final ApplicationLogin login;
     private final List<String> names;
 
-    ClientProperties(ApplicationLogin login, Supplier<KafkaHandle> kafka) {
+    ClientProperties(ApplicationLogin login, Supplier<Cluster> kafka) {
         super(ClusterBeans.NAME_PREFIX + "clientProperties", kafka);
         this.login = login;
         names = login.access().settingNames().stream().map(PREFIX::concat).toList();
@@ -31,7 +31,7 @@ final class ClientProperties extends EnumerablePropertySource<Supplier<KafkaHand
     @Override
     public @Nullable Object getProperty(String name) {
         return names.contains(name) && login.replaces(name.substring(PREFIX.length()), login.isKept(login::own))
-                ? getSource().get().cluster().clientProperties().getProperty(name.substring(PREFIX.length()))
+                ? getSource().get().clientProperties().getProperty(name.substring(PREFIX.length()))
                 : null;
     }
 }

@@ -1,7 +1,9 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.World;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,8 +47,13 @@ final class ClusterBeans {
 
     /** {@return the running cluster of a system} */
     @SuppressWarnings("unchecked") // The name of the bean contains the system.
-    static <C extends ClusterHandle> StoredCluster<C> require(ApplicationContext context, SpringSystem<C> system) {
+    static <C extends RunningCluster> StoredCluster<C> require(ApplicationContext context, SpringSystem<C> system) {
         return (StoredCluster<C>) find(context, system).orElseThrow().stored();
+    }
+
+    /** {@return the world of a context that has a cluster} */
+    static JoinedWorld world(ApplicationContext context) {
+        return (JoinedWorld) context.getBean(NAME_PREFIX + World.class.getSimpleName());
     }
 
     private static String nameOf(SpringSystem<?> system) {

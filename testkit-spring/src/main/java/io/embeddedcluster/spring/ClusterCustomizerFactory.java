@@ -1,17 +1,18 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.junit5.ClusterExtension;
-import io.embeddedcluster.junit5.ClusterScope;
-import io.embeddedcluster.junit5.ClusterTemplate;
-import io.embeddedcluster.junit5.EmbeddedCluster;
-import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
+import io.embeddedcluster.internal.junit.ClusterDefaults;
+import io.embeddedcluster.internal.junit.ClusterOwner;
+import io.embeddedcluster.internal.junit.ClusterSystem;
+import io.embeddedcluster.internal.junit.Scope;
+import io.embeddedcluster.internal.junit.SystemExtension;
+import io.embeddedcluster.world.RunningCluster;
 import java.lang.annotation.Annotation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.springframework.test.context.ContextConfigurationAttributes;
@@ -19,24 +20,52 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 
 /**
- * Gives the application context of a test class the cluster that {@link EmbeddedCluster} describes on the class or on an enclosing class.
- * Spring finds this class in {@code spring.factories}, and calls it before any context starts.
+ * Gives the application context of a test class the clusters that annotations on the class or on an enclosing class describe. It looks only for the
+ * systems whose modules the project has. Spring finds this class in {@code spring.factories}, and calls it before any context starts.
  */
 final class ClusterCustomizerFactory implements ContextCustomizerFactory {
 
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-        requireNoOther(testClass);
-        Class<?> place = placeOf(EmbeddedCluster.class, testClass);
-        Optional<EmbeddedCluster> annotation = AnnotationSupport.findAnnotation(place, EmbeddedCluster.class);
-        return annotation.isEmpty()
-                ? null
-                : new ClusterCustomizer<>(spec(annotation.get(), place), KafkaSpringSystem.KAFKA);
+        List<ContextSystem<?>> systems = new ArrayList<>();
+        for (ClusterOwner owner : ClusterOwner.ALL) {
+            ClusterBeans.firstType(owner.annotationName())
+                    .flatMap(annotation -> declared(
+                            SystemExtension.systemOf(annotation.asSubclass(Annotation.class)),
+                            ((SpringOwner) owner).system(),
+                            testClass))
+                    .ifPresent(systems::add);
+        }
+        return systems.isEmpty() ? null : new WorldCustomizer(systems);
+    }
+
+    @SuppressWarnings("unchecked") // An owner names the annotation and the beans of the same system.
+    private static <A extends Annotation, C extends RunningCluster> Optional<ContextSystem<?>> declared(
+            ClusterSystem<A, C> system, SpringSystem<?> beans, Class<?> testClass) {
+        String name = "@" + system.annotation().getSimpleName();
+        AnnotationSupport.findAnnotatedMethods(testClass, system.annotation(), HierarchyTraversalMode.TOP_DOWN)
+                .forEach(method -> {
+                    throw refusal(name + " on " + method, system.annotation());
+                });
+        beans.requireNoOtherDeclaration(testClass);
+        Class<?> place = placeOf(system.annotation(), testClass);
+        return AnnotationSupport.findAnnotation(place, system.annotation()).map(annotation -> {
+            if (system.scope(annotation) != Scope.CLASS) {
+                throw new ExtensionConfigurationException(
+                        name + " on " + place + ": scope " + system.scope(annotation)
+                                + " in a Spring test, whose cluster lives as long as the application context (expected: no scope; @DirtiesContext closes both)");
+            }
+            ClusterDefaults defaults = system.parameters().readFromJvm();
+            return new ContextSystem<>(
+                    (SpringSystem<C>) beans,
+                    system.spec(annotation, defaults),
+                    seed -> system.spec(annotation, defaults.seed() == 0 ? defaults.withSeed(seed) : defaults));
+        });
     }
 
     /** {@return the class with the annotation that applies to a test class: the class itself, or the nearest enclosing class} */
-    static Class<?> placeOf(Class<? extends Annotation> annotation, Class<?> testClass) {
+    private static Class<?> placeOf(Class<? extends Annotation> annotation, Class<?> testClass) {
         Class<?> place = testClass;
         while (!AnnotationSupport.isAnnotated(place, annotation)
                 && AnnotationSupport.isAnnotated(place, Nested.class)) {
@@ -45,38 +74,10 @@ final class ClusterCustomizerFactory implements ContextCustomizerFactory {
         return place;
     }
 
-    private static void requireNoOther(Class<?> testClass) {
-        for (Class<? extends Annotation> annotation : List.of(EmbeddedCluster.class, ClusterTemplate.class)) {
-            AnnotationSupport.findAnnotatedMethods(testClass, annotation, HierarchyTraversalMode.TOP_DOWN)
-                    .forEach(method -> {
-                        throw refusal("@" + annotation.getSimpleName() + " on " + method, "EmbeddedCluster");
-                    });
-        }
-        AnnotationSupport.findAnnotatedFields(testClass, RegisterExtension.class).stream()
-                .filter(field -> field.getType().equals(ClusterExtension.class))
-                .forEach(field -> {
-                    throw refusal("the ClusterExtension in " + field, "EmbeddedCluster");
-                });
-    }
-
     /** {@return the exception for a declaration that is not on the class, where the annotation is expected} */
-    static ExtensionConfigurationException refusal(String other, String annotation) {
+    static ExtensionConfigurationException refusal(String other, Class<? extends Annotation> annotation) {
         return new ExtensionConfigurationException(
                 other + ": Spring uses one application context, and so one cluster, for all tests of a class"
-                        + " (expected: @" + annotation + " on the class)");
-    }
-
-    /** {@return the message for an annotation with a scope} */
-    static String noScope(String annotation, Enum<?> scope) {
-        return annotation + ": scope " + scope
-                + " in a Spring test, whose cluster lives as long as the application context"
-                + " (expected: no scope; @DirtiesContext closes both)";
-    }
-
-    private static KafkaClusterSpec spec(EmbeddedCluster annotation, Class<?> place) {
-        if (annotation.scope() != ClusterScope.CLASS) {
-            throw new ExtensionConfigurationException(noScope("@EmbeddedCluster on " + place, annotation.scope()));
-        }
-        return KafkaClusterSpec.of(annotation, KafkaClusterSpec.PARAMETERS.readFromJvm());
+                        + " (expected: @" + annotation.getSimpleName() + " on the class)");
     }
 }

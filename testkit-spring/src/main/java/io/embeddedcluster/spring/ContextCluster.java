@@ -1,6 +1,7 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.cache.DefaultCacheAwareContextLoaderDelegate;
 import org.springframework.test.context.support.DefaultTestContext;
@@ -23,6 +24,11 @@ record ContextCluster(StoredCluster<?> stored, MergedContextConfiguration config
     void keepApplicationRunning() {
         new DefaultTestContext(ContextCluster.class, configuration, new DefaultCacheAwareContextLoaderDelegate())
                 .getApplicationContext();
+    }
+
+    /** Closes the context with its clusters, as {@code @DirtiesContext} does. */
+    void closeContext() {
+        new DefaultCacheAwareContextLoaderDelegate().closeContext(configuration, HierarchyMode.EXHAUSTIVE);
     }
 
     @Override

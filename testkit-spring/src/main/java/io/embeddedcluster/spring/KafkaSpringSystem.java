@@ -2,21 +2,26 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
-import io.embeddedcluster.internal.handle.KafkaHandle;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
+import io.embeddedcluster.junit5.ClusterExtension;
+import io.embeddedcluster.junit5.ClusterTemplate;
+import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Gives an application context a Kafka cluster. */
-enum KafkaSpringSystem implements SpringSystem<KafkaHandle> {
+enum KafkaSpringSystem implements SpringSystem<Cluster> {
     KAFKA;
 
     @Override
     public void registerBeans(
-            ConfigurableApplicationContext context, ClusterSpec<KafkaHandle> spec, Supplier<KafkaHandle> kafka) {
-        ClusterBeans.register(context, Cluster.class, () -> kafka.get().cluster());
+            ConfigurableApplicationContext context, ClusterSpec<Cluster> spec, Supplier<Cluster> kafka) {
+        ClusterBeans.register(context, Cluster.class, () -> kafka.get());
         ClusterPlan plan = ((KafkaClusterSpec) spec).plan();
         if (!plan.access().isOpen()) {
             ConfigurableEnvironment environment = context.getEnvironment();
@@ -30,8 +35,20 @@ enum KafkaSpringSystem implements SpringSystem<KafkaHandle> {
     }
 
     private static <T> void registerConnection(
-            ConfigurableApplicationContext context, Class<T> type, Supplier<KafkaHandle> kafka) {
-        ClusterBeans.register(
-                context, type, () -> KafkaConnection.to(kafka.get().cluster(), type));
+            ConfigurableApplicationContext context, Class<T> type, Supplier<Cluster> kafka) {
+        ClusterBeans.register(context, type, () -> KafkaConnection.to(kafka.get(), type));
+    }
+
+    @Override
+    public void requireNoOtherDeclaration(Class<?> testClass) {
+        AnnotationSupport.findAnnotatedMethods(testClass, ClusterTemplate.class, HierarchyTraversalMode.TOP_DOWN)
+                .forEach(method -> {
+                    throw ClusterCustomizerFactory.refusal("@ClusterTemplate on " + method, EmbeddedCluster.class);
+                });
+        AnnotationSupport.findAnnotatedFields(testClass, RegisterExtension.class).stream()
+                .filter(field -> field.getType().equals(ClusterExtension.class))
+                .forEach(field -> {
+                    throw ClusterCustomizerFactory.refusal("the ClusterExtension in " + field, EmbeddedCluster.class);
+                });
     }
 }

@@ -2,7 +2,6 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
-import io.embeddedcluster.internal.handle.KafkaHandle;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +18,7 @@ import org.springframework.core.env.EnumerablePropertySource;
  * <p>If the application names an SSL bundle for Kafka, its clients get a bundle with the certificates of the cluster. The application's
  * own bundle stays as it is, because other clients may use it. The cluster starts when the application first reads one of its values.
  */
-final class SecuredConnection extends EnumerablePropertySource<Supplier<KafkaHandle>> {
+final class SecuredConnection extends EnumerablePropertySource<Supplier<Cluster>> {
 
     private static final String BUNDLE = "embedded-cluster";
     private static final String ADMIN = "spring.kafka.admin.";
@@ -30,7 +29,7 @@ final class SecuredConnection extends EnumerablePropertySource<Supplier<KafkaHan
 
     private final Map<String, Supplier<String>> values = new LinkedHashMap<>();
 
-    SecuredConnection(ApplicationLogin login, Supplier<KafkaHandle> kafka) {
+    SecuredConnection(ApplicationLogin login, Supplier<Cluster> kafka) {
         super(ClusterBeans.NAME_PREFIX + "connection", kafka);
         ClientAccess access = login.access();
         for (String client : CLIENTS) {
@@ -66,7 +65,7 @@ final class SecuredConnection extends EnumerablePropertySource<Supplier<KafkaHan
     }
 
     private Cluster cluster() {
-        return getSource().get().cluster();
+        return getSource().get();
     }
 
     @Override

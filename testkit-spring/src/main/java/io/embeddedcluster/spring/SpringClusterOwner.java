@@ -1,18 +1,15 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.handle.KafkaHandle;
-import io.embeddedcluster.junit5.internal.KafkaClusterOwner;
-
 /** Finds the Kafka cluster of a Spring test. This class is public only because the extension loads it as a service. */
-public final class SpringClusterOwner extends SpringOwner<KafkaHandle> implements KafkaClusterOwner {
+public final class SpringClusterOwner extends SpringOwner {
 
     /** Called by the extension. */
     public SpringClusterOwner() {
-        super("EmbeddedCluster");
+        super("io.embeddedcluster.junit5.EmbeddedCluster");
     }
 
     @Override
-    SpringSystem<KafkaHandle> system() {
+    SpringSystem<?> system() {
         return KafkaSpringSystem.KAFKA;
     }
 }

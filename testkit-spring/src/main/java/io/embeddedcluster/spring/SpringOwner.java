@@ -1,8 +1,8 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.junit.ClusterOwner;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  *
  * <p>Threading: any thread, several at a time.
  */
-abstract class SpringOwner<C extends ClusterHandle> implements ClusterOwner<C> {
+abstract class SpringOwner implements ClusterOwner {
 
     /** A project can have this module without Spring's test support, for example through a shared parent. */
     private static final boolean HAS_SPRING_TEST = SpringOwner.class
@@ -31,13 +31,18 @@ abstract class SpringOwner<C extends ClusterHandle> implements ClusterOwner<C> {
 
     private final String annotation;
 
-    /** @param annotation the name of the annotation that asks for a cluster */
+    /** @param annotation the full name of the annotation that asks for a cluster */
     SpringOwner(String annotation) {
         this.annotation = annotation;
     }
 
-    /** {@return the system; its class needs Spring, so only a Spring test may load it} */
-    abstract SpringSystem<C> system();
+    /** {@return the system; its class needs Spring and the module of the system, so only a Spring test with this module may load it} */
+    abstract SpringSystem<?> system();
+
+    @Override
+    public final String annotationName() {
+        return annotation;
+    }
 
     @Override
     public final boolean owns(ExtensionContext test) {
@@ -81,14 +86,27 @@ abstract class SpringOwner<C extends ClusterHandle> implements ClusterOwner<C> {
      * @throws ExtensionConfigurationException if the context has no cluster
      */
     @Override
-    public final StoredCluster<C> cluster(ExtensionContext test) {
+    public final StoredCluster<?> cluster(ExtensionContext test) {
         ApplicationContext context = SpringExtension.getApplicationContext(test);
         ClusterBeans.find(context, system())
                 .orElseThrow(() -> new ExtensionConfigurationException("Spring's application context for "
-                        + test.getRequiredTestClass().getName() + " has no cluster (expected: @" + annotation
-                        + " on that class)"))
+                        + test.getRequiredTestClass().getName() + " has no cluster (expected: @"
+                        + annotation.substring(annotation.lastIndexOf('.') + 1) + " on that class)"))
                 .keepApplicationRunning();
         return ClusterBeans.require(context, system());
+    }
+
+    @Override
+    public final List<RunningCluster> links(ExtensionContext test) {
+        return ClusterBeans.world(SpringExtension.getApplicationContext(test)).links();
+    }
+
+    @Override
+    public final void replace(ExtensionContext test, long seed) {
+        ClusterBeans.find(SpringExtension.getApplicationContext(test), system())
+                .orElseThrow()
+                .closeContext();
+        WorldCustomizer.useSeedOnce(seed);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.function.Supplier;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -10,10 +10,17 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * @param <C> a running cluster
  */
-interface SpringSystem<C extends ClusterHandle> {
+interface SpringSystem<C extends RunningCluster> {
 
     /** {@return the name of the system, which the names of its beans contain} */
     String name();
+
+    /**
+     * Refuses the ways to declare a cluster that only this system has, and that a Spring test cannot use.
+     *
+     * @throws org.junit.jupiter.api.extension.ExtensionConfigurationException if the class has such a declaration
+     */
+    default void requireNoOtherDeclaration(Class<?> testClass) {}
 
     /**
      * Registers the beans through which the application and its tests use the cluster.

@@ -2,10 +2,10 @@ package io.embeddedcluster.internal.zookeeper;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.judge.promise.TermStarted;
+import io.embeddedcluster.internal.judge.promise.ZxidAcknowledged;
 import io.embeddedcluster.internal.observer.ClusterObserver;
 import io.embeddedcluster.internal.observer.NodeObserver;
-import io.embeddedcluster.internal.promise.TermStarted;
-import io.embeddedcluster.internal.promise.ZxidAcknowledged;
 import io.embeddedcluster.internal.raft.Membership;
 import io.embeddedcluster.internal.raft.RaftNode;
 import io.embeddedcluster.internal.raft.RaftRole;

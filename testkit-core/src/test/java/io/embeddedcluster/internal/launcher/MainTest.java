@@ -112,8 +112,7 @@ class MainTest {
     @Test
     void linesAboutTheClusterLeaveOutWhatTheEngineDoesNotHave() {
         try (Cluster cluster = Cluster.builder().engine("limited").start()) {
-            assertThat(StartCommand.addresses(cluster, "http://127.0.0.1:1"))
-                    .containsExactly("bootstrap.servers=127.0.0.1:9091", "toxiproxy.url=http://127.0.0.1:1", "seed=42");
+            assertThat(KafkaOptions.addresses(cluster)).containsExactly("bootstrap.servers=127.0.0.1:9091");
         }
     }
 

@@ -3,8 +3,10 @@ package io.embeddedcluster.internal.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
-import io.embeddedcluster.internal.launcher.command.ClusterCommands;
+import io.embeddedcluster.internal.command.LaunchedSystem;
+import io.embeddedcluster.internal.command.LaunchedWorld;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -117,15 +119,24 @@ class PublishedProgramTest {
         StringWriter help = new StringWriter();
         try (Cluster cluster =
                 Cluster.builder().quorumConfig("client.portUnification", "true").start()) {
-            assertThat(StartCommand.addresses(cluster, ""))
+            assertThat(lines(cluster))
                     .extracting(line -> line.substring(0, line.indexOf('=')))
                     .containsAll(KEYS.lines().toList());
-            new CommandLoop(ClusterCommands.of(cluster))
+            new CommandLoop(AllCommands.of(cluster))
                     .run(new BufferedReader(new StringReader("help")), new PrintWriter(help));
         }
         List<String> commands =
                 List.of(help.toString().strip().substring("ok ".length()).split("; ", -1));
         assertThat(COMMANDS.lines())
                 .allSatisfy(published -> assertThat(commands).anyMatch(command -> command.startsWith(published)));
+    }
+
+    private static List<String> lines(Cluster cluster) {
+        Cluster other = Cluster.builder().brokers(0).start();
+        try (LaunchedWorld world = new LaunchedWorld()) {
+            return world.add(new LaunchedSystem.Launched(
+                            other, KafkaOptions.addresses(cluster), AllCommands.of(cluster)))
+                    .open(List.of());
+        }
     }
 }

@@ -170,8 +170,8 @@ class StartTest {
                 .containsExactly(
                         "bootstrap.servers=" + properties.getProperty("bootstrap.servers"),
                         "quorum.connect=" + properties.getProperty("quorum.connect"),
-                        "toxiproxy.url=" + properties.getProperty("toxiproxy.url"),
                         "cluster.id=" + properties.getProperty("cluster.id"),
+                        "toxiproxy.url=" + properties.getProperty("toxiproxy.url"),
                         "seed=42",
                         "ready");
         assertThat(properties.getProperty("bootstrap.servers").split(",", -1)).hasSize(3);

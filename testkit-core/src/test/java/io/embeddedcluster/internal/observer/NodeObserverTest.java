@@ -3,10 +3,10 @@ package io.embeddedcluster.internal.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.judge.promise.PromiseObserver;
+import io.embeddedcluster.internal.judge.promise.TermStarted;
+import io.embeddedcluster.internal.judge.promise.ZxidAcknowledged;
 import io.embeddedcluster.internal.kafka.fixture.ManualHost;
-import io.embeddedcluster.internal.promise.PromiseObserver;
-import io.embeddedcluster.internal.promise.TermStarted;
-import io.embeddedcluster.internal.promise.ZxidAcknowledged;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.observer;
 
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.promise.EntryApplied;
-import io.embeddedcluster.internal.promise.PromiseObserver;
-import io.embeddedcluster.internal.promise.RecordsAcknowledged;
-import io.embeddedcluster.internal.promise.TermStarted;
-import io.embeddedcluster.internal.promise.TopicDeletionAsked;
-import io.embeddedcluster.internal.promise.ZxidAcknowledged;
+import io.embeddedcluster.internal.judge.promise.EntryApplied;
+import io.embeddedcluster.internal.judge.promise.PromiseObserver;
+import io.embeddedcluster.internal.judge.promise.RecordsAcknowledged;
+import io.embeddedcluster.internal.judge.promise.TermStarted;
+import io.embeddedcluster.internal.judge.promise.TopicDeletionAsked;
+import io.embeddedcluster.internal.judge.promise.ZxidAcknowledged;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;

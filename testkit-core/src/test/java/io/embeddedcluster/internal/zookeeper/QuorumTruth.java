@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.zookeeper;
 
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.promise.EntryApplied;
-import io.embeddedcluster.internal.promise.PromiseObserver;
+import io.embeddedcluster.internal.judge.promise.EntryApplied;
+import io.embeddedcluster.internal.judge.promise.PromiseObserver;
 import io.embeddedcluster.internal.zookeeper.handler.WriteResult;
 import io.embeddedcluster.internal.zookeeper.replicated.AppliedCommand;
 import io.embeddedcluster.internal.zookeeper.replicated.Command;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.promise.PromiseObserver;
+import io.embeddedcluster.internal.judge.promise.PromiseObserver;
 import io.embeddedcluster.internal.zookeeper.SessionHistory.Asked;
 import io.embeddedcluster.internal.zookeeper.config.QuorumConfig;
 import io.embeddedcluster.internal.zookeeper.config.QuorumName;

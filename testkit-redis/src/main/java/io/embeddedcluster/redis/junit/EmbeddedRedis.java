@@ -64,6 +64,12 @@ public @interface EmbeddedRedis {
      */
     boolean history() default false;
 
+    /**
+     * {@return which servers run: {@code embedded} for the servers of the testkit, or {@code redis} for processes of {@code redis-server} or {@code
+     * valkey-server}} By default, the setting {@code embeddedredis.engine} decides. If the machine lacks the program, JUnit skips the test.
+     */
+    String engine() default "";
+
     /** {@return the seed of all random choices; 0 for a random seed} */
     long seed() default 0;
 

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.redis.LossCause;
-import io.embeddedcluster.redis.LostWrite;
+import io.embeddedcluster.redis.internal.check.LossKind;
+import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -30,7 +30,7 @@ class LostWritesTest {
     }
 
     private static EngineHandle handle(RedisEngine engine) {
-        return new EngineHandle(engine, (node, topic) -> file -> false);
+        return new EngineHandle(engine);
     }
 
     private static InetSocketAddress address(RedisEngine engine, int node) {
@@ -61,7 +61,7 @@ class LostWritesTest {
             assertThat(engine.lostWrites()).hasSize(acknowledged).allSatisfy(lost -> {
                 assertThat(lost.node()).isEqualTo("redis-1");
                 assertThat(lost.key()).isEqualTo("b");
-                assertThat(lost.cause()).isEqualTo(LossCause.CUT_OFF);
+                assertThat(lost.cause()).isEqualTo(LossKind.CUT_OFF);
             });
             assertThat(result.summary())
                     .contains(acknowledged
@@ -138,8 +138,8 @@ class LostWritesTest {
             assertThat(engine.check().isValid()).isTrue();
             assertThat(engine.lostWrites())
                     .singleElement()
-                    .extracting(LostWrite::command, LostWrite::key, LostWrite::cause)
-                    .containsExactly("SET", "b", LossCause.REPLACED);
+                    .extracting(LossStory::command, LossStory::key, LossStory::cause)
+                    .containsExactly("SET", "b", LossKind.REPLACED);
         }
     }
 
@@ -168,7 +168,7 @@ class LostWritesTest {
         "yes, everysec, false,",
         "yes, no, false,"
     })
-    void restartLosesWhatIsNotOnTheDisk(String appendOnly, String policy, boolean isPowerLoss, LossCause cause)
+    void restartLosesWhatIsNotOnTheDisk(String appendOnly, String policy, boolean isPowerLoss, LossKind cause)
             throws IOException {
         try (RedisEngine engine = new RedisEngine(1, 0, Map.of("appendonly", appendOnly, "appendfsync", policy))) {
             ask(address(engine, 1), "SET a 1");
@@ -182,7 +182,7 @@ class LostWritesTest {
 
             assertThat(ask(address(engine, 1), "GET a")).isEqualTo(cause == null ? "$1\r\n1\r\n" : "$-1\r\n");
             assertThat(engine.lostWrites())
-                    .extracting(LostWrite::cause)
+                    .extracting(LossStory::cause)
                     .isEqualTo(cause == null ? List.of() : List.of(cause));
             assertThat(engine.check().isValid()).isTrue();
         }

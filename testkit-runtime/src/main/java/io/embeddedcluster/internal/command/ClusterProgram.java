@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -10,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one cluster as a program. It announces the addresses of the cluster, and cleans up when the program ends.
+ * Announces the addresses of the clusters of a program, and cleans up when the program ends.
  *
  * <p>Threading: the main thread.
  */
-public final class ClusterProgram {
+final class ClusterProgram {
 
     private final @Nullable Path readyFile;
 
@@ -25,7 +24,7 @@ public final class ClusterProgram {
      * @throws IllegalArgumentException if the file cannot be written
      * @throws IOException if the earlier file cannot be deleted
      */
-    public ClusterProgram(@Nullable Path readyFile) throws IOException {
+    ClusterProgram(@Nullable Path readyFile) throws IOException {
         this.readyFile = readyFile;
         if (readyFile != null) {
             ReadyFile.requireWritable(readyFile);
@@ -38,9 +37,9 @@ public final class ClusterProgram {
      *
      * @param lines the addresses of the cluster, as {@code key=value}
      */
-    public void announce(ClusterHandle cluster, List<String> lines, PrintWriter out) throws IOException {
+    void announce(Runnable closing, List<String> lines, PrintWriter out) throws IOException {
         ReadyFile ready = new ReadyFile(List.copyOf(lines));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(cluster, ready), "testkit-close"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(closing, ready), "testkit-close"));
         ready.lines().forEach(out::println);
         if (readyFile != null) {
             ready.writeTo(readyFile);
@@ -50,13 +49,15 @@ public final class ClusterProgram {
     }
 
     /** The ready file must not outlive the cluster, because its ports are closed then. */
-    private void end(ClusterHandle cluster, ReadyFile ready) {
-        try (cluster) {
+    private void end(Runnable closing, ReadyFile ready) {
+        try {
             if (readyFile != null) {
                 ready.removeFrom(readyFile);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            closing.run();
         }
     }
 }

@@ -1,11 +1,13 @@
 package io.embeddedcluster.internal.command;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The available commands, by name. The name is the first word of a line. */
@@ -28,6 +30,14 @@ public final class CommandTable {
                 return List.of();
             }
             return List.of(SPACE.split(text, tail == Tail.TEXT ? wordCount : 0));
+        }
+
+        String run(String line, String arguments) {
+            List<String> words = words(arguments);
+            if (!takes(words)) {
+                throw new IllegalArgumentException(line + " (expected: " + usage + ")");
+            }
+            return action.apply(words);
         }
 
         boolean takes(List<String> words) {
@@ -78,6 +88,33 @@ public final class CommandTable {
         add(new Command(usage, wordCount, Tail.TEXT, action));
     }
 
+    /** Adds the commands of several systems. If some of them have the same name, the first system that accepts the arguments runs the command. */
+    void addAll(List<CommandTable> systems) {
+        Map<String, List<Command>> byName = new LinkedHashMap<>();
+        systems.forEach(system -> system.commands.forEach((name, command) ->
+                byName.computeIfAbsent(name, first -> new ArrayList<>()).add(command)));
+        byName.forEach((name, same) -> add(
+                same.size() == 1
+                        ? same.get(0)
+                        : new Command(
+                                same.stream().map(Command::usage).distinct().collect(Collectors.joining("; ")),
+                                1,
+                                Tail.TEXT,
+                                text -> runFirst(same, name + " " + text.get(0), text.get(0)))));
+    }
+
+    private static String runFirst(List<Command> same, String line, String arguments) {
+        List<String> refusals = new ArrayList<>();
+        for (Command command : same) {
+            try {
+                return command.run(line, arguments);
+            } catch (IllegalArgumentException refusal) {
+                refusals.add(OneLine.of(refusal));
+            }
+        }
+        throw new IllegalArgumentException(String.join("; ", refusals));
+    }
+
     private void add(Command command) {
         String name = SPACE.split(command.usage(), 2)[0];
         if (commands.putIfAbsent(name, command) != null) {
@@ -98,11 +135,7 @@ public final class CommandTable {
             throw new IllegalArgumentException("unknown " + kind + ": " + parts[0] + " (expected: one of "
                     + String.join(", ", commands.keySet()) + ")");
         }
-        List<String> words = command.words(parts.length == 1 ? "" : parts[1]);
-        if (!command.takes(words)) {
-            throw new IllegalArgumentException(line + " (expected: " + command.usage() + ")");
-        }
-        return command.action().apply(words);
+        return command.run(line, parts.length == 1 ? "" : parts[1]);
     }
 
     /** {@return the usage of each command, in the order in which they were added} */

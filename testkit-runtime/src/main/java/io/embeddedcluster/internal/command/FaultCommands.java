@@ -1,29 +1,30 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.fault.FaultSchedule;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.WorldFaults;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
-/** Commands that list all faults and remove them. */
-public final class FaultCommands {
+/** Commands that list all faults, remove them, and inject random faults. */
+final class FaultCommands {
 
-    private final ClusterFaults faults;
+    private final WorldFaults faults;
 
-    /** Creates the commands for a cluster. */
-    public FaultCommands(ClusterHandle cluster) {
-        this.faults = cluster.faults();
+    FaultCommands(JoinedWorld world) {
+        this.faults = world.faults();
     }
 
-    /** Adds the commands to the table. */
-    public void addTo(CommandTable commands) {
+    void addTo(CommandTable commands) {
         commands.ask(
                 "faults",
                 0,
                 words -> Json.of(
                         faults.active().stream().map(FaultCommands::parts).toList()));
         commands.ask("heal", 0, words -> heal());
+        commands.ask("storm <seed> <time>", 2, this::storm);
     }
 
     private static Map<String, Object> parts(Fault fault) {
@@ -37,5 +38,13 @@ public final class FaultCommands {
         int healed = faults.active().size();
         faults.heal();
         return healed + " healed";
+    }
+
+    /** Returns after all faults are healed and the clusters have recovered. */
+    private String storm(List<String> words) {
+        long seed = Quantities.whole("seed", words.get(0), Long.MIN_VALUE, Long.MAX_VALUE);
+        FaultSchedule schedule = faults.schedule(seed).during(Quantities.time(words.get(1)));
+        schedule.run();
+        return schedule.toString();
     }
 }

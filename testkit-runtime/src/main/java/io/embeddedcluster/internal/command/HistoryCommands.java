@@ -1,39 +1,43 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import java.nio.file.Path;
 
 /** Commands that show the journal, run the check and write the report. */
-public final class HistoryCommands {
+final class HistoryCommands {
 
     private static final int JOURNAL_ENTRIES = 1_000;
 
-    private final ClusterHandle cluster;
+    private final JoinedWorld world;
 
-    /** Creates the commands for a cluster. */
-    public HistoryCommands(ClusterHandle cluster) {
-        this.cluster = cluster;
+    HistoryCommands(JoinedWorld world) {
+        this.world = world;
     }
 
-    /** Adds the commands to the table. */
-    public void addTo(CommandTable commands) {
-        commands.ask("journal", 0, words -> Json.of(cluster.journal().last(JOURNAL_ENTRIES)));
-        commands.ask("check", 0, words -> cluster.check().summary());
+    void addTo(CommandTable commands) {
+        commands.ask("journal", 0, words -> Json.of(world.journal().last(JOURNAL_ENTRIES)));
+        commands.ask("check", 0, words -> world.check().summary());
         commands.ask("check-strictly", 0, words -> checkStrictly());
+        commands.ask("findings", 0, words -> Json.of(history().findings()));
         commands.askWithText("report <file>", 1, words -> report(Path.of(words.get(0))));
     }
 
     private String checkStrictly() {
-        History history = cluster.recordedHistory()
-                .orElseThrow(
-                        () -> new IllegalStateException("the nodes record no history (expected: start --history)"));
-        String summary = cluster.check().summary();
+        History history = history();
+        String summary = world.check().summary();
         history.requireNoFindings();
         return summary;
     }
 
+    private History history() {
+        if (!world.history().isRecording()) {
+            throw new IllegalStateException("the nodes record no history (expected: start --history)");
+        }
+        return world.history();
+    }
+
     private String report(Path file) {
-        return new ReportFile("report", file).write("Cluster", "", cluster).toString();
+        return new ReportFile("report", file).write("World", "", world).toString();
     }
 }

@@ -5,7 +5,8 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.World;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,28 +14,29 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Commands for faults between nodes, and between nodes and clients. The answer describes the fault, which lasts until it is healed. */
-public final class NetworkFaultCommands {
+final class NetworkFaultCommands {
 
-    private final ClusterFaults faults;
+    private final World world;
     private final NodeNames names;
 
-    /** Creates the commands for a cluster. */
-    public NetworkFaultCommands(ClusterHandle cluster) {
-        this.faults = cluster.faults();
-        this.names = new NodeNames(cluster);
+    NetworkFaultCommands(JoinedWorld world) {
+        this.world = world;
+        this.names = new NodeNames(world);
     }
 
-    /** Adds the commands to the table. */
-    public void addTo(CommandTable commands) {
+    void addTo(CommandTable commands) {
+        commands.ask(
+                "link <name> <host:port>",
+                2,
+                words -> world.link(words.get(0), words.get(1)).address());
         commands.askWithMore("split <node>... | <node>...", 3, this::split);
-        onNode(commands, "isolate", faults::isolate);
-        onNode(commands, "refuse-clients", faults.clients()::refusedBy);
-        onNode(commands, "ignore-clients", faults.clients()::ignoredBy);
+        onNode(commands, "isolate", ClusterFaults::isolate);
+        onNode(commands, "refuse-clients", (faults, node) -> faults.clients().refusedBy(node));
+        onNode(commands, "ignore-clients", (faults, node) -> faults.clients().ignoredBy(node));
         commands.ask(
                 "lag <node> <time>",
                 2,
-                words -> faults.lag(names.node(words.get(0)), Quantities.time(words.get(1)))
-                        .description());
+                words -> inject(words.get(0), (faults, node) -> faults.lag(node, Quantities.time(words.get(1)))));
         onLink(commands, "cut", LinkFaults::cut);
         onLink(commands, "black-hole", LinkFaults::blackHole);
         onLink(commands, "latency", "<time>", (link, word) -> link.latency(Quantities.time(word)));
@@ -47,11 +49,13 @@ public final class NetworkFaultCommands {
         commands.ask("reset <link>", 1, words -> names.link(words.get(0)).reset() + " connections reset");
     }
 
-    private void onNode(CommandTable commands, String verb, Function<ClusterNode, Fault> fault) {
-        commands.ask(
-                verb + " <node>",
-                1,
-                words -> fault.apply(names.node(words.get(0))).description());
+    private void onNode(CommandTable commands, String verb, BiFunction<ClusterFaults, ClusterNode, Fault> fault) {
+        commands.ask(verb + " <node>", 1, words -> inject(words.get(0), fault));
+    }
+
+    private String inject(String name, BiFunction<ClusterFaults, ClusterNode, Fault> fault) {
+        ClusterNode node = names.node(name);
+        return fault.apply(names.faultsOf(node), node).description();
     }
 
     private void onLink(CommandTable commands, String verb, Function<LinkFaults, Fault> fault) {
@@ -75,7 +79,8 @@ public final class NetworkFaultCommands {
             throw new IllegalArgumentException(
                     "split needs two sides (expected: split broker-1 | broker-2 quorum-1 ...)");
         }
-        return faults.split(side(words.subList(0, bar)), side(words.subList(bar + 1, words.size())))
+        return world.faults()
+                .split(side(words.subList(0, bar)), side(words.subList(bar + 1, words.size())))
                 .description();
     }
 

@@ -1,24 +1,22 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /** Commands that stop, start and pause nodes. */
-public final class NodeCommands {
+final class NodeCommands {
 
-    private final ClusterHandle cluster;
+    private final JoinedWorld world;
     private final NodeNames names;
 
-    /** Creates the commands for a cluster. */
-    public NodeCommands(ClusterHandle cluster) {
-        this.cluster = cluster;
-        this.names = new NodeNames(cluster);
+    NodeCommands(JoinedWorld world) {
+        this.world = world;
+        this.names = new NodeNames(world);
     }
 
-    /** Adds the commands to the table. */
-    public void addTo(CommandTable commands) {
+    void addTo(CommandTable commands) {
         commands.ask("status", 0, words -> status());
         onNode(commands, "kill", ClusterNode::kill);
         onNode(commands, "power-loss", ClusterNode::powerLoss);
@@ -36,8 +34,10 @@ public final class NodeCommands {
 
     private String status() {
         StringJoiner status = new StringJoiner(" ");
-        cluster.nodes().forEach(node -> status.add(node.name() + "=" + state(node)));
-        status.add("faults=" + cluster.faults().active().size());
+        world.clusters().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .forEach(node -> status.add(node.name() + "=" + state(node)));
+        status.add("faults=" + world.faults().active().size());
         return status.toString();
     }
 

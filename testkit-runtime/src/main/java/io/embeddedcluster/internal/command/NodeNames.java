@@ -1,25 +1,36 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.fault.Clients;
+import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the nodes and links that a command names. Each method throws an {@link IllegalArgumentException} if there is no such node or
- * link; the message lists the nodes.
+ * Finds the nodes and links that a command names. A link to a service counts as a node. Each method throws an {@link IllegalArgumentException} if
+ * there is no such node or link; the message lists the nodes.
  */
-public record NodeNames(ClusterHandle cluster) {
+public final class NodeNames {
 
     private static final Pattern LINK = Pattern.compile("(.+?)(<?)->(.+)");
 
-    /** {@return the node with this name} */
-    public ClusterNode node(String name) {
-        return find("node", name, cluster.nodes());
+    private final JoinedWorld world;
+
+    NodeNames(JoinedWorld world) {
+        this.world = world;
+    }
+
+    ClusterNode node(String name) {
+        return find(
+                "node",
+                name,
+                world.members().stream()
+                        .<ClusterNode>flatMap(member -> member.cluster().nodes().stream())
+                        .toList());
     }
 
     /**
@@ -35,9 +46,19 @@ public record NodeNames(ClusterHandle cluster) {
                         new IllegalArgumentException("no " + kind + " " + name + " (expected: one of " + nodes + ")"));
     }
 
+    /** {@return the faults of the cluster that has a node; of the first cluster for the clients} */
+    ClusterFaults faultsOf(FaultTarget end) {
+        return world.members().stream()
+                .filter(member ->
+                        end instanceof Clients || member.cluster().nodes().contains(end))
+                .findFirst()
+                .orElseThrow()
+                .faults();
+    }
+
     /** {@return a node, or all clients} */
     FaultTarget end(String name) {
-        Clients clients = cluster.faults().clients();
+        FaultTarget clients = world.faults().clients();
         return name.equals(clients.name()) ? clients : node(name);
     }
 
@@ -48,11 +69,11 @@ public record NodeNames(ClusterHandle cluster) {
             throw new IllegalArgumentException(
                     "link: " + word + " (expected: as in client->broker-1, or client<->broker-1 for both directions)");
         }
-        FaultTarget from = end(link.group(1));
-        FaultTarget to = end(link.group(3));
-        boolean isBothWays = !link.group(2).isEmpty();
-        return isBothWays
-                ? cluster.faults().between(from, to)
-                : cluster.faults().link(from, to);
+        FaultTarget first = end(link.group(1));
+        FaultTarget second = end(link.group(3));
+        ClusterFaults faults = faultsOf(first instanceof Clients ? second : first);
+        FaultTarget from = first instanceof Clients ? faults.clients() : first;
+        FaultTarget to = second instanceof Clients ? faults.clients() : second;
+        return link.group(2).isEmpty() ? faults.link(from, to) : faults.between(from, to);
     }
 }

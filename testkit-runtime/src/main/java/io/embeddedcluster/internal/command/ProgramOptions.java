@@ -1,24 +1,33 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.config.SavedText;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** The options that the stand-alone program of each system has. */
 public final class ProgramOptions {
+
+    /** Explains to the user how a program talks. */
+    public static final String PROTOCOL =
+            "The program prints the addresses as key=value lines and then \"ready\". After that, it reads one command per line from"
+                    + " standard input, and answers each with one line that begins with \"ok\" or \"error\". \"help\" lists all commands. The end of the input or SIGTERM"
+                    + " closes all clusters.";
 
     private static final String INPUT_ENDED =
             "the cluster is closed, because standard input ended without a command; a program that a script starts with & gets"
@@ -28,22 +37,42 @@ public final class ProgramOptions {
             names = "--seed",
             paramLabel = "<n>",
             defaultValue = "0",
+            scope = ScopeType.INHERIT,
             description = "Seed of all random choices; 0 for a random seed.")
     private long seed;
 
     @Option(
             names = "--ready-file",
             paramLabel = "<file>",
+            scope = ScopeType.INHERIT,
             description = "File for the key=value lines. It exists only while the cluster is ready.")
     private @Nullable Path readyFile;
 
-    @Option(names = "--detach-input", description = "Ignore standard input. Only SIGTERM closes the cluster.")
+    @Option(
+            names = "--detach-input",
+            scope = ScopeType.INHERIT,
+            description = "Ignore standard input. Only SIGTERM closes the cluster.")
     private boolean detachInput;
 
     @Option(
             names = "--fail-on-error",
+            scope = ScopeType.INHERIT,
             description = "End with status 1 at the first command that is answered with \"error\". For scripts.")
     private boolean failOnError;
+
+    @Option(
+            names = "--history",
+            scope = ScopeType.INHERIT,
+            description = "Record what the clients do, for the checks and the report.")
+    private boolean history;
+
+    @Option(
+            names = "--link",
+            paramLabel = "<name=host:port>",
+            scope = ScopeType.INHERIT,
+            description =
+                    "A link in front of another service, such as a database; repeatable. The key link.<name> has its address.")
+    private List<String> links = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
@@ -51,10 +80,10 @@ public final class ProgramOptions {
     /**
      * Returns the command line of a program. If a command fails, the program prints the reason in one line that begins with {@code error}.
      *
-     * @param main the program, with the annotation {@code Command}
+     * @param main the program, with the annotation {@code Command}, or its command line
      */
     public static CommandLine commandLine(Object main) {
-        return new CommandLine(main)
+        return (main instanceof CommandLine made ? made : new CommandLine(main))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .setOut(new Utf8Lines(System.out))
                 .setErr(new Utf8Lines(System.err))
@@ -74,38 +103,47 @@ public final class ProgramOptions {
                     parsed.commandSpec().commandLine(),
                     "an argument has letters that this locale cannot decode (expected: a locale such as LC_ALL=C.UTF-8)");
         }
-        return new CommandLine.RunLast().execute(parsed);
-    }
-
-    /** {@return the seed of all random choices; 0 for a random seed} */
-    public long seed() {
-        return seed;
+        Integer help = CommandLine.executeHelpRequest(parsed);
+        if (help != null) {
+            return help;
+        }
+        // The systems after a command are its subcommands, but they only have options.
+        CommandLine.ParseResult command = parsed.subcommand();
+        if (command == null || !command.hasSubcommand()) {
+            return new CommandLine.RunLast().execute(parsed);
+        }
+        try {
+            return (Integer) ((Callable<?>) command.commandSpec().userObject()).call();
+        } catch (CommandLine.ParameterException wrongArguments) {
+            throw wrongArguments;
+        } catch (Exception problem) {
+            throw new CommandLine.ExecutionException(
+                    command.commandSpec().commandLine(), String.valueOf(problem.getMessage()), problem);
+        }
     }
 
     /**
-     * Prepares the program. Must be called before the cluster starts.
+     * Starts the systems in one world, and obeys the input until it ends. Then closes them.
      *
+     * @return the exit status of the program
      * @throws IllegalArgumentException if the ready file cannot be written, or if two options contradict each other
-     * @throws IOException if the ready file of an earlier run cannot be deleted
      */
-    public ClusterProgram program() throws IOException {
+    public int run(List<LaunchedSystem> systems) throws IOException, InterruptedException {
         if (detachInput && failOnError) {
             throw new IllegalArgumentException(
                     "--fail-on-error with --detach-input (expected: one of them, because a detached program reads no commands)");
         }
-        return new ClusterProgram(readyFile);
+        ClusterProgram program = new ClusterProgram(readyFile);
+        try (LaunchedWorld world = new LaunchedWorld()) {
+            long worldSeed = LiveNodes.seedFor(seed);
+            systems.forEach(system -> world.add(system.start(worldSeed, history)));
+            CommandLine commandLine = Objects.requireNonNull(command).commandLine();
+            program.announce(world::close, world.open(links), commandLine.getOut());
+            return obey(world.commands(), commandLine);
+        }
     }
 
-    /**
-     * Lets the program obey its input until the input ends. Then the caller closes the cluster.
-     *
-     * @param lines the addresses of the cluster, as {@code key=value}
-     * @return the exit status of the program
-     */
-    public int obey(ClusterProgram program, ClusterHandle cluster, List<String> lines, CommandTable commands)
-            throws IOException, InterruptedException {
-        CommandLine commandLine = Objects.requireNonNull(command).commandLine();
-        program.announce(cluster, lines, commandLine.getOut());
+    private int obey(CommandTable commands, CommandLine commandLine) throws IOException, InterruptedException {
         if (detachInput) {
             new CountDownLatch(1).await(); // until SIGTERM ends the JVM
         }

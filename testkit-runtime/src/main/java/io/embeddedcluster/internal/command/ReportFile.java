@@ -1,7 +1,8 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.report.Report;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.World;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -26,15 +27,15 @@ public final class ReportFile {
     }
 
     /**
-     * Writes the report of a cluster, and replaces an earlier file.
+     * Writes the report of a world, and replaces an earlier file.
      *
      * @param failure what went wrong; empty if nothing has failed
      * @return the absolute path of the file
      * @throws IllegalStateException if the file cannot be written
      */
-    public Path write(String title, String failure, ClusterHandle cluster) {
+    public Path write(String title, String failure, World world) {
         try (OutputStream out = Files.newOutputStream(file)) {
-            new Report(title, failure, 0).write(cluster, out);
+            new Report(title, failure, 0).write(((JoinedWorld) world).timeline(), out);
             return file;
         } catch (IOException e) {
             throw new IllegalStateException(option + ": " + file + " cannot be written: " + e, e);

@@ -22,6 +22,9 @@ public record EdgeRequest(
         SortedSet<RequestSubject> subjects,
         boolean isFromNode) {
 
+    /** Stands for the name of the request if the server sends a message without a request. The peer is then the receiver. */
+    public static final String MESSAGE = "MESSAGE";
+
     public EdgeRequest {
         subjects = Collections.unmodifiableSortedSet(new TreeSet<>(subjects));
     }

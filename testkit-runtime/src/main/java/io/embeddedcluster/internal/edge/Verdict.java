@@ -5,6 +5,30 @@ import java.time.Duration;
 /** What a rule can decide about a request, a response, or both. */
 public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
 
+    /** Calls the action for this verdict. */
+    void carryOut(Actions actions);
+
+    /** One method for each verdict. Only {@code Passage} implements this interface, for all servers. */
+    interface Actions {
+        void pass();
+
+        void delay(Duration time);
+
+        void throttle(Duration time);
+
+        void hold(HeldRequests until);
+
+        void drop();
+
+        void deliverTwice();
+
+        void answerWithError(String error);
+
+        void reset();
+
+        void close(String reason);
+    }
+
     /** {@return whether this verdict leaves the decision to the next rule} */
     default boolean isPass() {
         return false;
@@ -19,12 +43,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
         }
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
-            actions.pass();
-        }
-
-        @Override
-        public void carryOut(AnswerVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.pass();
         }
     }
@@ -43,12 +62,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
         }
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
-            actions.delay(time);
-        }
-
-        @Override
-        public void carryOut(AnswerVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.delay(time);
         }
     }
@@ -57,7 +71,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
     record Throttle(Duration time) implements RequestVerdict {
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.throttle(time);
         }
     }
@@ -66,7 +80,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
     record Hold(HeldRequests until) implements RequestVerdict {
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.hold(until);
         }
     }
@@ -78,12 +92,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
     record Drop() implements RequestVerdict, AnswerVerdict {
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
-            actions.drop();
-        }
-
-        @Override
-        public void carryOut(AnswerVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.drop();
         }
     }
@@ -95,7 +104,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
     record DeliverTwice() implements RequestVerdict {
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.deliverTwice();
         }
     }
@@ -108,12 +117,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
     record AnswerWithError(String error) implements RequestVerdict, AnswerVerdict {
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
-            actions.answerWithError(error);
-        }
-
-        @Override
-        public void carryOut(AnswerVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.answerWithError(error);
         }
     }
@@ -122,12 +126,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
     record Reset() implements RequestVerdict, AnswerVerdict {
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
-            actions.reset();
-        }
-
-        @Override
-        public void carryOut(AnswerVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.reset();
         }
     }
@@ -140,12 +139,7 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
     record Close(String reason) implements RequestVerdict, AnswerVerdict {
 
         @Override
-        public void carryOut(RequestVerdict.Actions actions) {
-            actions.close(reason);
-        }
-
-        @Override
-        public void carryOut(AnswerVerdict.Actions actions) {
+        public void carryOut(Actions actions) {
             actions.close(reason);
         }
     }

@@ -1,9 +1,13 @@
 package io.embeddedcluster.internal.engine;
 
 import io.embeddedcluster.check.CheckResult;
-import io.embeddedcluster.history.Journal;
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.effect.EffectLog;
+import io.embeddedcluster.internal.effect.MessageSources;
+import io.embeddedcluster.internal.journal.EventJournal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -66,6 +70,21 @@ public interface Engine extends AutoCloseable {
     /** {@return all nodes, with the ones that the test has added; each call returns the same controls} */
     List<NodeControl> nodes();
 
+    /** {@return the names of the nodes that lead something at present, such as the masters; a schedule kills one of them as a leader} */
+    default List<String> leaders() {
+        return List.of();
+    }
+
+    /** {@return whether the running nodes serve clients and have copied all data, so that the cluster survives another fault} */
+    default boolean hasRecovered() {
+        return true;
+    }
+
+    /** {@return whether the nodes use their disks, so that a fault of a disk can act} */
+    default boolean writesToDisks() {
+        return true;
+    }
+
     /** {@return the links between the nodes} */
     Links links();
 
@@ -87,7 +106,32 @@ public interface Engine extends AutoCloseable {
     }
 
     /** {@return what happened inside the cluster, in one order} */
-    Journal journal();
+    EventJournal journal();
+
+    /** {@return the effects of the worlds whose first cluster this is} */
+    EffectLog effects();
+
+    /** {@return whether the nodes can record a history} */
+    default boolean hasHistory() {
+        return false;
+    }
+
+    /**
+     * Returns what the clients did.
+     *
+     * @throws UnsupportedOperationException unless {@link #hasHistory}
+     */
+    default History history() {
+        throw new UnsupportedOperationException("a history is not supported by engine " + name());
+    }
+
+    /** {@return the topics or queues with which a test can compare effects; empty if the engine cannot read them} */
+    default Optional<MessageSources> sources() {
+        return Optional.empty();
+    }
+
+    /** Called between two tests. The cluster no longer reports the losses of data that it reports now. */
+    default void forgetEarlierTests() {}
 
     /** {@return random numbers that depend only on this seed and name} */
     RandomGenerator random(long seed, String name);

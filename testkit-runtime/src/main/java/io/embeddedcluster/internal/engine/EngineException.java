@@ -1,10 +1,12 @@
 package io.embeddedcluster.internal.engine;
 
+import io.embeddedcluster.world.ClusterStateException;
+
 /**
  * An engine could not do what a correct call asked for. For example, it took too long, a port is taken, no node answers, or the thread was
- * interrupted. The message gives the reason. The user gets it as a {@code TestkitException}.
+ * interrupted. The message gives the reason. The handles of Kafka pass it on as a {@code TestkitException}.
  */
-public final class EngineException extends IllegalStateException {
+public final class EngineException extends ClusterStateException {
 
     private static final long serialVersionUID = 1L;
 

@@ -2,32 +2,36 @@ package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
-import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.world.Await;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Set;
 
 /**
- * The handle of a cluster of any system. It needs only an engine. A system adds its own methods in a subclass.
+ * The handle of a cluster of any system. It needs only an engine. The public handle of a system passes its general methods on to this class.
  *
  * <p>Threading: any thread but an event loop.
  */
-public class EngineHandle implements ClusterHandle {
+public class EngineHandle implements RunningCluster {
 
     private final Engine engine;
     private final ActiveFaults active;
-    private final ClusterFaults faults;
+    private final FaultInjector faults;
 
-    /**
-     * Makes the handle of a running cluster.
-     *
-     * @param recordFiles finds the files that faults on the records of a topic damage
-     */
-    public EngineHandle(Engine engine, RecordFiles recordFiles) {
+    /** Makes the handle of a running cluster that has no topics. */
+    public EngineHandle(Engine engine) {
+        this(engine, (node, topic) -> {
+            throw new IllegalArgumentException("topic: " + topic + ", but " + node
+                    + " has no topics (expected: another fault of the disk, such as tears)");
+        });
+    }
+
+    private EngineHandle(Engine engine, RecordFiles recordFiles) {
         this.engine = engine;
         this.active = new ActiveFaults(engine);
         this.faults = new FaultInjector(engine, active, this::nodes, recordFiles);
@@ -41,17 +45,17 @@ public class EngineHandle implements ClusterHandle {
     }
 
     @Override
-    public ClusterFaults faults() {
+    public final FaultInjector faults() {
         return faults;
     }
 
     /** {@return the faults that are in force, for a system with faults of its own} */
-    protected final ActiveFaults activeFaults() {
+    public final ActiveFaults activeFaults() {
         return active;
     }
 
     /** {@return an injector of faults into one node} */
-    protected final NodeInjector on(String node) {
+    public final NodeInjector on(String node) {
         return new NodeInjector(engine, active, Set.of(node));
     }
 
@@ -78,6 +82,16 @@ public class EngineHandle implements ClusterHandle {
     }
 
     @Override
+    public final Await await() {
+        return ConditionAwait.of(List.of(ClusterParts.of(this)), this::describe);
+    }
+
+    @Override
+    public final History history() {
+        return engine.history();
+    }
+
+    @Override
     public final long seed() {
         return engine.seed();
     }
@@ -90,5 +104,6 @@ public class EngineHandle implements ClusterHandle {
     @Override
     public final void close() {
         engine.close();
+        engine.effects().unusedChecks().requireNone();
     }
 }

@@ -4,8 +4,10 @@ import io.embeddedcluster.fault.CertificateFaults;
 import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.ClockFaults;
 import io.embeddedcluster.fault.ClusterFaults;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.DiskFaults;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
@@ -22,13 +24,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Injects faults into the nodes of one cluster and the network between them. Threading: any thread but an event loop. */
 public class FaultInjector implements ClusterFaults {
 
     private final Engine engine;
     private final ActiveFaults active;
-    private final Supplier<? extends Collection<? extends FaultTarget>> nodes;
+    private final Supplier<? extends List<? extends ClusterNode>> nodes;
+    private @Nullable ChaosTarget target;
     private final RecordFiles recordFiles;
     private final Clients clients = new AllClients();
 
@@ -40,7 +44,7 @@ public class FaultInjector implements ClusterFaults {
     public FaultInjector(
             Engine engine,
             ActiveFaults active,
-            Supplier<? extends Collection<? extends FaultTarget>> nodes,
+            Supplier<? extends List<? extends ClusterNode>> nodes,
             RecordFiles recordFiles) {
         this.engine = engine;
         this.active = active;
@@ -159,11 +163,28 @@ public class FaultInjector implements ClusterFaults {
      *
      * @throws IllegalArgumentException if the target is not a node of this cluster
      */
-    protected final String nodeName(FaultTarget target) {
+    public final String nodeName(FaultTarget target) {
         if (clients.equals(target)) {
             throw new IllegalArgumentException("clients are no node of this cluster");
         }
         return nameOf(target);
+    }
+
+    @Override
+    public FaultSchedule schedule(long seed) {
+        return SeededSchedule.of(() -> List.of(target()), seed);
+    }
+
+    final synchronized ChaosTarget target() {
+        if (target == null) {
+            target = newTarget();
+        }
+        return target;
+    }
+
+    /** {@return this cluster as a schedule sees it} */
+    protected ChaosTarget newTarget() {
+        return new ChaosTarget(engine, active, this, nodes);
     }
 
     @Override

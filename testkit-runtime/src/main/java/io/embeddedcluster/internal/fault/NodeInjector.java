@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.fault;
 import io.embeddedcluster.fault.CrashPoints;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.MessageFaults;
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -31,7 +33,7 @@ public class NodeInjector {
     }
 
     /** {@return the names of the nodes} */
-    protected final Set<String> nodes() {
+    public final Set<String> nodes() {
         return nodes;
     }
 
@@ -42,6 +44,11 @@ public class NodeInjector {
      */
     public final RequestChoice requests(String request, Set<String> apis) {
         return RequestChoice.of(engine, active, nodes, request, apis);
+    }
+
+    /** {@return the messages that these nodes send without a request} */
+    public final MessageFaults messages() {
+        return new MessageInjector(requests("messages", Set.of(EdgeRequest.MESSAGE)));
     }
 
     /** Selects the moments at which one of these nodes writes this event into the journal. */

@@ -23,7 +23,7 @@ public final class RequestChoice {
     private final ActiveFaults active;
     private final Set<String> nodes;
     private final String request;
-    private final Set<String> apis;
+    private final Predicate<String> apis;
     private final Map<String, Subject> about;
     private final Firing firing;
 
@@ -39,7 +39,7 @@ public final class RequestChoice {
             ActiveFaults active,
             Set<String> nodes,
             String request,
-            Set<String> apis,
+            Predicate<String> apis,
             Map<String, Subject> about,
             Firing firing) {
         this.engine = engine;
@@ -59,7 +59,12 @@ public final class RequestChoice {
      * @param apis the names that these requests have in the protocol
      */
     static RequestChoice of(Engine engine, ActiveFaults active, Set<String> nodes, String request, Set<String> apis) {
-        return new RequestChoice(engine, active, nodes, request, apis, Map.of(), Firing.ALWAYS);
+        return new RequestChoice(engine, active, nodes, request, apis::contains, Map.of(), Firing.ALWAYS);
+    }
+
+    /** {@return all requests of clients to a node} */
+    static RequestChoice any(Engine engine, ActiveFaults active, String node) {
+        return new RequestChoice(engine, active, Set.of(node), "any request", api -> true, Map.of(), Firing.ALWAYS);
     }
 
     /**
@@ -79,7 +84,7 @@ public final class RequestChoice {
     }
 
     private boolean contains(EdgeRequest asked) {
-        return apis.contains(asked.api())
+        return apis.test(asked.api())
                 && about.values().stream().allMatch(subject -> subject.isIn().test(asked));
     }
 

@@ -29,7 +29,7 @@ public abstract class RequestInjector<S extends RequestFaults<S>> implements Req
     protected abstract S with(RequestChoice other);
 
     /** {@return the requests into which this injects faults} */
-    protected final RequestChoice choice() {
+    public final RequestChoice choice() {
         return choice;
     }
 
@@ -119,7 +119,7 @@ public abstract class RequestInjector<S extends RequestFaults<S>> implements Req
     }
 
     /** Makes the node answer with an error of this text or name instead of serving the request. */
-    protected final Fault answerWithError(String error) {
+    public final Fault answerWithError(String error) {
         return ofRequest("answer " + error, new Verdict.AnswerWithError(error));
     }
 
@@ -139,5 +139,19 @@ public abstract class RequestInjector<S extends RequestFaults<S>> implements Req
 
     private Fault ofAnswer(String what, AnswerVerdict verdict) {
         return choice.disturb(what, RequestVerdict.PASS, verdict, false, () -> {});
+    }
+
+    /** The requests of a protocol that needs no further choices. */
+    public static final class Plain extends RequestInjector<Plain> {
+
+        /** Makes the injector for these requests. */
+        public Plain(RequestChoice choice) {
+            super(choice);
+        }
+
+        @Override
+        protected Plain with(RequestChoice other) {
+            return new Plain(other);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.history;
 
+import io.embeddedcluster.history.Finding;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Some operations of a history are lost, or do not fit into the heap. */
@@ -13,5 +15,11 @@ public final class IncompleteHistoryException extends IllegalStateException {
 
     IncompleteHistoryException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /** {@return the finding that says why a check has no result} */
+    public static Finding finding(String reason, long nowMicros) {
+        return new Finding(
+                "incomplete-history", Finding.Status.UNKNOWN, reason, "", "", nowMicros, nowMicros, List.of());
     }
 }

@@ -26,7 +26,7 @@ public abstract class OperationRecording<T> implements AutoCloseable {
     private static final long MEMORY_BYTES = 32 << 20;
 
     /** A check needs about so much heap for each operation, and twice the operation's bytes. */
-    private static final long HEAP_BYTES_PER_OPERATION = 200;
+    private static final long HEAP_BYTES_PER_OPERATION = 160;
 
     /** A killed node never answers its requests. If there are more, the oldest request is stored as unanswered. */
     static final int MAX_UNANSWERED = 100_000;

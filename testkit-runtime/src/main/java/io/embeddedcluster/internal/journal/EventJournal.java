@@ -9,8 +9,10 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Records the events of a cluster in order. It keeps the newest {@value #CAPACITY} events of the nodes, and separately the newest
@@ -23,22 +25,35 @@ public final class EventJournal implements Journal {
     /** How many events of each kind are kept. {@link #droppedCount} says how many older ones were dropped. */
     public static final int CAPACITY = 50_000;
 
+    /** Gives the entries of all journals of this JVM one order. */
+    private static final AtomicLong NEXT_NUMBER = new AtomicLong();
+
     private final LongSupplier clusterNanos;
+    private final Stalls stalls;
+    private final AtomicLong lastTick = new AtomicLong();
     private final long startNanos;
-    private final Deque<JournalEntry> byCluster = new ArrayDeque<>();
-    private final Deque<JournalEntry> byTest = new ArrayDeque<>();
+    private final Deque<Numbered> byCluster = new ArrayDeque<>();
+    private final Deque<Numbered> byTest = new ArrayDeque<>();
     private final List<Consumer<JournalEntry>> watchers = new CopyOnWriteArrayList<>();
     private long nextSequence;
 
-    /** Creates an empty journal. Its times are relative to now. */
+    /**
+     * An entry with its place among the entries of all journals of this JVM.
+     *
+     * @param micros the exact time of the entry
+     */
+    public record Numbered(long number, long micros, JournalEntry entry) {}
+
+    /** Creates an empty journal on a clock that never stands still. Its times are relative to now. */
     public EventJournal(LongSupplier clusterNanos) {
-        this.clusterNanos = clusterNanos;
-        this.startNanos = clusterNanos.getAsLong();
+        this(clusterNanos, new Stalls(0));
     }
 
-    /** {@return the present time on the clock of a journal, in microseconds; 0 for a journal without a clock} */
-    public static long microsOf(Journal journal) {
-        return journal instanceof EventJournal events ? events.nowMicros() : 0;
+    /** Creates an empty journal. Its times are relative to now. */
+    public EventJournal(LongSupplier clusterNanos, Stalls stalls) {
+        this.clusterNanos = clusterNanos;
+        this.stalls = stalls;
+        this.startNanos = clusterNanos.getAsLong();
     }
 
     /** {@return a journal for the events of one node} */
@@ -65,6 +80,21 @@ public final class EventJournal implements Journal {
         return (clusterNanos.getAsLong() - startNanos) / 1_000L;
     }
 
+    /** {@return the present time as {@link #nowMicros} does, but each call returns a later time} */
+    public long tick() {
+        long now = nowMicros();
+        return lastTick.updateAndGet(last -> Math.max(last + 1, now));
+    }
+
+    /** {@return a time of another journal on the clock of this journal; 0 for a time before this journal began} */
+    public long microsFrom(EventJournal other, long otherMicros) {
+        if (other == this) {
+            return otherMicros;
+        }
+        long systemNanos = other.stalls.systemNanosAt(other.startNanos + otherMicros * 1_000L);
+        return Math.max(0, Math.min((stalls.clusterNanosAt(systemNanos) - startNanos) / 1_000L, nowMicros()));
+    }
+
     /** {@return a time of the cluster's clock on the clock of this journal} */
     public long microsAt(long clusterMicros) {
         return clusterMicros - startNanos / 1_000L;
@@ -81,22 +111,27 @@ public final class EventJournal implements Journal {
     }
 
     private synchronized JournalEntry record(String node, String kind, String detail, boolean isByTest) {
-        long millis = nowMicros() / 1_000L;
-        Deque<JournalEntry> events = isByTest ? byTest : byCluster;
+        long micros = nowMicros();
+        Deque<Numbered> events = isByTest ? byTest : byCluster;
         if (events.size() == CAPACITY) {
             events.removeFirst();
         }
-        JournalEntry event = new JournalEntry(nextSequence++, millis, node, kind, detail, isByTest);
-        events.addLast(event);
+        JournalEntry event = new JournalEntry(nextSequence++, micros / 1_000L, node, kind, detail, isByTest);
+        events.addLast(new Numbered(NEXT_NUMBER.getAndIncrement(), micros, event));
         return event;
     }
 
     /** {@return all kept events, oldest first} */
     @Override
-    public synchronized List<JournalEntry> entries() {
-        List<JournalEntry> events = new ArrayList<>(byTest);
+    public List<JournalEntry> entries() {
+        return numbered().stream().map(Numbered::entry).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** {@return all kept events with their numbers, oldest first} */
+    public synchronized List<Numbered> numbered() {
+        List<Numbered> events = new ArrayList<>(byTest);
         events.addAll(byCluster);
-        events.sort(Comparator.comparingLong(JournalEntry::sequence));
+        events.sort(Comparator.comparingLong(Numbered::number));
         return events;
     }
 
@@ -104,10 +139,10 @@ public final class EventJournal implements Journal {
     @Override
     public synchronized List<JournalEntry> since(long sequence) {
         List<JournalEntry> events = new ArrayList<>();
-        for (Deque<JournalEntry> kept : List.of(byTest, byCluster)) {
-            Iterator<JournalEntry> newestFirst = kept.descendingIterator();
+        for (Deque<Numbered> kept : List.of(byTest, byCluster)) {
+            Iterator<Numbered> newestFirst = kept.descendingIterator();
             while (newestFirst.hasNext()) {
-                JournalEntry event = newestFirst.next();
+                JournalEntry event = newestFirst.next().entry();
                 if (event.sequence() < sequence) {
                     break;
                 }

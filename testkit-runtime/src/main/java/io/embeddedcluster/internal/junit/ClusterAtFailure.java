@@ -1,85 +1,79 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The state of a cluster when a test failed. It is added to the exception of the test as a suppressed exception. So it appears below the
+ * The state of a world when a test failed. It is added to the exception of the test as a suppressed exception. So it appears below the
  * stack trace on the console, in the IDE and in the reports of CI, even if tests run in parallel. It has no stack trace of its own.
- *
- * <p>If a test uses clusters of several systems, one exception shows them all, because only all seeds together repeat the test.
  */
 public final class ClusterAtFailure extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private static final int JOURNAL_LINES = 50;
+    private static final Namespace NAMESPACE = Namespace.create(ClusterAtFailure.class);
 
-    /** The seed of each cluster, by the configuration parameter that sets it, and the other settings that configured the run. */
-    private final LinkedHashMap<String, String> options = new LinkedHashMap<>();
+    /** One running cluster of the test. */
+    record Shown<C extends RunningCluster>(ClusterSystem<?, C> system, C cluster) {
 
-    /** The class and the method of the test; empty if they are unknown. */
-    private final String testName;
+        String details() {
+            return system.details(cluster);
+        }
+    }
 
-    private String explanation = "";
-    private String clusters = "";
-    private String files = "";
+    private ClusterAtFailure(String text) {
+        super(text, null, false, false);
+    }
 
-    private ClusterAtFailure(String testName) {
-        super(null, null, false, false);
-        this.testName = testName;
+    /** Adds the state to the exception of a test that does not run on JUnit Jupiter. */
+    public static <C extends RunningCluster> void attachTo(Throwable failure, ClusterSystem<?, C> system, C cluster) {
+        attachTo(failure, List.of(new Shown<>(system, cluster)), Optional.empty(), 0);
     }
 
     /**
      * Adds the state to the exception of a failed test, unless it already has it. An error in this method does not hide the failure.
      *
-     * @param sinceMicros when the test began, on the clock of the history
+     * @param sinceMicros when the test began, on the clock of the first cluster
      * @return the exception to throw; a new one if it begins with findings of the history
      */
-    static <C extends ClusterHandle> Throwable attachTo(
-            Throwable failure, ClusterSystem<?, C> system, C cluster, ExtensionContext test, long sinceMicros) {
-        return attachTo(failure, system, cluster, Optional.of(test), sinceMicros);
-    }
-
-    /** Does the same for a test that does not run on JUnit Jupiter. */
-    public static <C extends ClusterHandle> void attachTo(Throwable failure, ClusterSystem<?, C> system, C cluster) {
-        attachTo(failure, system, cluster, Optional.empty(), 0);
-    }
-
-    private static <C extends ClusterHandle> Throwable attachTo(
-            Throwable failure,
-            ClusterSystem<?, C> system,
-            C cluster,
-            Optional<ExtensionContext> test,
-            long sinceMicros) {
-        Optional<ClusterAtFailure> earlier = Arrays.stream(failure.getSuppressed())
-                .filter(ClusterAtFailure.class::isInstance)
-                .map(ClusterAtFailure.class::cast)
-                .findFirst();
-        String seed = system.parameters().seed();
-        boolean isShown =
-                earlier.filter(report -> report.options.containsKey(seed)).isPresent();
-        if (isShown || failure instanceof TestAbortedException) {
+    static Throwable attachTo(
+            Throwable failure, List<Shown<?>> clusters, Optional<ExtensionContext> test, long sinceMicros) {
+        if (failure instanceof TestAbortedException
+                || Arrays.stream(failure.getSuppressed()).anyMatch(ClusterAtFailure.class::isInstance)) {
             return failure;
         }
-        try {
-            ClusterAtFailure report = earlier.orElseGet(
-                    () -> new ClusterAtFailure(test.map(ClusterAtFailure::name).orElse("")));
-            HistoryAtFailure history = HistoryAtFailure.of(cluster, sinceMicros);
-            report.clusters += history.report() + story(system, cluster, String.valueOf(failure.getMessage()));
-            test.ifPresent(context -> report.addContext(failure, system, cluster, context, sinceMicros));
-            report.options.put(seed, Long.toString(cluster.seed()));
-            report.options.putAll(system.parameters().ofThisRun());
-            Throwable thrown = earlier.isPresent() || test.isEmpty() || system.keepsFailure(test.get())
-                    ? failure
-                    : history.leading(failure);
-            if (earlier.isEmpty()) {
-                thrown.addSuppressed(report);
-            }
+        try (JoinedWorld world = new JoinedWorld(
+                clusters.stream().<RunningCluster>map(Shown::cluster).toList(),
+                test.map(TestWorlds::links).orElse(List.of()))) {
+            HistoryAtFailure history = new HistoryAtFailure(world, failure, sinceMicros);
+            Throwable thrown =
+                    test.filter(context -> context.getStore(NAMESPACE).get(Throwable.class) == null)
+                                    .isPresent()
+                            ? history.leading()
+                            : failure;
+            thrown.addSuppressed(new ClusterAtFailure(test.map(context -> unmarkedFields(failure, clusters, context))
+                            .orElse("")
+                    + "To repeat this run with the same seed: "
+                    + new RepeatCommand(System.getProperties())
+                            .of(test.map(ClusterAtFailure::name).orElse(""), options(clusters))
+                    + history.report()
+                    + story(world, clusters, String.valueOf(failure.getMessage()))
+                    + test.map(context -> "\nPicture of the run: "
+                                    + FailureFile.writePage(context, world.timeline(), failure, sinceMicros)
+                                    + "\nFile with the whole journal: "
+                                    + FailureFile.writeJournal(context, world.timeline()))
+                            .orElse("")));
             return thrown;
         } catch (RuntimeException | OutOfMemoryError unable) {
             failure.addSuppressed(unable);
@@ -87,44 +81,58 @@ public final class ClusterAtFailure extends Exception {
         }
     }
 
+    /** Says that the exception of this test must keep its type, so that the findings of a history cannot come before its message. */
+    public static void keepException(ExtensionContext test) {
+        test.getStore(NAMESPACE).put(Throwable.class, true);
+    }
+
     private static String name(ExtensionContext test) {
         return test.getRequiredTestClass().getName()
                 + test.getTestMethod().map(method -> "#" + method.getName()).orElse("");
     }
 
-    private void addContext(
-            Throwable failure,
-            ClusterSystem<?, ?> system,
-            ClusterHandle cluster,
-            ExtensionContext test,
-            long sinceMicros) {
-        explanation += test.getTestInstance()
-                .flatMap(instance -> new UnmarkedFields(system).explain(failure, instance))
+    private static String unmarkedFields(Throwable failure, List<Shown<?>> clusters, ExtensionContext test) {
+        return clusters.stream()
+                .flatMap(shown -> test
+                        .getTestInstance()
+                        .flatMap(instance -> new UnmarkedFields(shown.system()).explain(failure, instance))
+                        .stream())
                 .map(text -> text + "\n")
-                .orElse("");
-        boolean isFirst = options.isEmpty();
-        String journal = FailureFile.writeJournal(test, cluster, isFirst);
-        String page = FailureFile.writePage(test, cluster, isFirst, failure, sinceMicros);
-        files = "\nPicture of the run: " + page + "\nFile with the whole journal: " + journal;
+                .collect(Collectors.joining());
     }
 
-    @Override
-    public String getMessage() {
-        String command = new RepeatCommand(System.getProperties()).of(testName, options);
-        return explanation + "To repeat this run with the same seed: " + command + clusters + files;
+    /** {@return the seeds and the other settings of this run, by the names of their parameters} */
+    private static Map<String, String> options(List<Shown<?>> clusters) {
+        boolean haveOneSeed = clusters.size() > 1
+                && clusters.stream()
+                                .map(shown -> shown.cluster().seed())
+                                .distinct()
+                                .count()
+                        == 1;
+        Map<String, String> options = new LinkedHashMap<>();
+        for (Shown<?> shown : clusters) {
+            ConfigurationParameters parameters = shown.system().parameters();
+            options.put(
+                    haveOneSeed ? ConfigurationParameters.WORLD_SEED : parameters.seed(),
+                    Long.toString(shown.cluster().seed()));
+            options.putAll(parameters.ofThisRun());
+        }
+        return options;
     }
 
     /** Leaves out parts that the message of the failure already contains, as after a failed wait or check. */
-    private static <C extends ClusterHandle> String story(ClusterSystem<?, C> system, C cluster, String failure) {
+    private static String story(JoinedWorld world, List<Shown<?>> clusters, String failure) {
         StringBuilder story = new StringBuilder();
-        String description = cluster.describe();
-        append(story, failure, "", description.substring(description.indexOf('\n') + 1)); // without the seed
+        for (ClusterParts member : world.members()) {
+            String description = member.cluster().describe();
+            append(story, failure, "", description.substring(description.indexOf('\n') + 1)); // without the seed
+        }
         append(
                 story,
                 failure,
                 "The last events, and what the test did to the cluster:\n",
-                cluster.journal().story(JOURNAL_LINES));
-        append(story, failure, "", system.details(cluster));
+                world.journal().story(JOURNAL_LINES));
+        clusters.forEach(shown -> append(story, failure, "", shown.details()));
         return story.toString();
     }
 

@@ -1,11 +1,12 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
 import io.embeddedcluster.internal.junit.cluster.SharedClusters;
 import io.embeddedcluster.internal.junit.cluster.SharedClusters.Loan;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import io.embeddedcluster.world.RunningCluster;
+import java.lang.annotation.Annotation;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
  * The declaration of a cluster, such as an annotation, that applies to one test or class. It is on the method, on the class, or on the
  * nearest enclosing class. JUnit's store keeps the cluster and closes it, unless a {@link ClusterOwner} does so.
  */
-public final class ClusterDeclaration<C extends ClusterHandle> {
+public final class ClusterDeclaration<C extends RunningCluster> {
 
     /** The key for the cluster of one class or method. A context also sees the entries of its parents, so the key contains the owner. */
     private record OwnKey(String owner) {}
@@ -54,7 +55,7 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
     }
 
     /** {@return the declaration that applies here, or empty if there is none} */
-    public static <C extends ClusterHandle> Optional<ClusterDeclaration<C>> find(
+    public static <C extends RunningCluster> Optional<ClusterDeclaration<C>> find(
             ClusterSystem<?, C> system, ExtensionContext usedBy) {
         Optional<ExtensionContext> context = Optional.of(usedBy);
         while (context.isPresent()) {
@@ -76,7 +77,7 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
      *
      * @throws ExtensionConfigurationException if there is none
      */
-    static <C extends ClusterHandle> ClusterDeclaration<C> require(
+    static <C extends RunningCluster> ClusterDeclaration<C> require(
             ClusterSystem<?, C> system, ExtensionContext usedBy) {
         return find(system, usedBy)
                 .orElseThrow(() -> new ExtensionConfigurationException("there is no cluster for "
@@ -99,6 +100,20 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
         return store(system, context);
     }
 
+    /** {@return the annotation of the system} */
+    public Class<? extends Annotation> annotation() {
+        return system.annotation();
+    }
+
+    ClusterSystem<?, C> system() {
+        return system;
+    }
+
+    /** {@return the owner of the cluster, or empty if it is JUnit's store} */
+    public Optional<ClusterOwner> otherOwner() {
+        return system.otherOwner(usedBy);
+    }
+
     /** {@return what declares the cluster} */
     public ClusterRequest<C> request() {
         return request;
@@ -114,9 +129,9 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
         return declaredBy.getTestMethod().isPresent();
     }
 
-    /** {@return whether an object that outlives a test has the cluster, such as a static field or a {@link ClusterOwner}} */
+    /** {@return whether an object that outlives a test has the cluster, such as a static field} */
     public boolean isHeldBeyondTest() {
-        return system.otherOwner(usedBy).isPresent() || store(usedBy).get(heldKey()) != null;
+        return store(usedBy).get(heldKey()) != null;
     }
 
     private HeldKey heldKey() {
@@ -183,9 +198,9 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
 
     private StoredCluster<C> stored() {
         check();
-        Optional<ClusterOwner<C>> otherOwner = system.otherOwner(usedBy);
+        Optional<ClusterOwner> otherOwner = system.otherOwner(usedBy);
         if (otherOwner.isPresent()) {
-            StoredCluster<C> stored = otherOwner.get().cluster(usedBy);
+            StoredCluster<C> stored = ofSystem(otherOwner.get().cluster(usedBy));
             store(usedBy).put(Given.class, new Given(stored));
             recoverAfterClass(stored);
             return stored;
@@ -197,7 +212,10 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
                             new LoanKey(shared.get()), key -> sharedClusters().lend(shared.get()), Loan.class);
             return ofSystem(Objects.requireNonNull(loan).stored());
         }
-        StoredCluster<?> own = store(owner()).getOrComputeIfAbsent(ownKey(), key -> start(), StoredCluster.class);
+        // The store locks the entry during the start, and the search for the seed reads the entries of other systems.
+        long seed = store(owner()).get(ownKey()) == null ? seedOfNewCluster() : 0;
+        StoredCluster<?> own = store(owner())
+                .getOrComputeIfAbsent(ownKey(), key -> request.start(defaults().withSeed(seed)), StoredCluster.class);
         return ofSystem(Objects.requireNonNull(own));
     }
 
@@ -205,10 +223,22 @@ public final class ClusterDeclaration<C extends ClusterHandle> {
         return newClusters().isPresent() ? Optional.empty() : request.shared(defaults());
     }
 
-    private StoredCluster<C> start() {
-        return request.start(newClusters()
-                .map(clusters -> defaults().withSeed(clusters.seed()))
-                .orElseGet(this::defaults));
+    /** A cluster without a seed of its own takes the seed of the other clusters of its world. */
+    private long seedOfNewCluster() {
+        long own =
+                newClusters().map(NewClusters::seed).orElseGet(() -> defaults().seed());
+        return own != 0
+                ? own
+                : TestWorlds.declarations(usedBy).stream()
+                        .filter(other -> other.annotation() != annotation())
+                        .mapToLong(ClusterDeclaration::knownSeed)
+                        .filter(seed -> seed != 0)
+                        .findFirst()
+                        .orElse(0);
+    }
+
+    private long knownSeed() {
+        return runningCluster().map(RunningCluster::seed).orElseGet(() -> request.seed(defaults()));
     }
 
     @SuppressWarnings("unchecked") // as for ofSystem

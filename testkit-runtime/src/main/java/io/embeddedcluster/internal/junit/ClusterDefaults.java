@@ -20,7 +20,8 @@ public record ClusterDefaults(
         given = List.copyOf(given);
     }
 
-    ClusterDefaults withSeed(long other) {
+    /** {@return the same values with another seed} */
+    public ClusterDefaults withSeed(long other) {
         return new ClusterDefaults(numbers, settings, other, given);
     }
 

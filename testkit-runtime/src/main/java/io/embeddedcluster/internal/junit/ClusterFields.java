@@ -45,7 +45,7 @@ final class ClusterFields {
                 throw new ExtensionConfigurationException(
                         place(field) + ": it is final (expected: a field that is not final)");
             }
-            if (!system.injects(field.getType())) {
+            if (!Injector.injects(system, field.getType())) {
                 throw new ExtensionConfigurationException(
                         place(field) + ": " + field.getType().getName() + " cannot be injected (expected: one of "
                                 + String.join(", ", new TreeSet<>(system.injectedTypes())) + ")");

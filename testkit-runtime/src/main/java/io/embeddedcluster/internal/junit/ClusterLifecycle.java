@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
 import java.lang.reflect.Method;
 import org.junit.jupiter.api.MethodOrderer;
@@ -90,7 +91,15 @@ abstract class ClusterLifecycle extends FailureReports implements BeforeEachCall
         FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FaultCleanup.class, FaultCleanup.class);
         if (faults != null) {
             faults.testEnds(ordersItsMethods(context));
+            TestWorlds.links(context).forEach(link -> link.faults().heal());
         }
+        ClusterDeclaration.find(system, context)
+                .flatMap(ClusterDeclaration::runningCluster)
+                .ifPresent(cluster -> ClusterParts.of(cluster)
+                        .engine()
+                        .effects()
+                        .unusedChecks()
+                        .requireNoneOfThisThread());
     }
 
     /** The tests of such a class can be the steps of one story, in which one step kills a node and a later step starts it. */

@@ -1,15 +1,15 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import io.embeddedcluster.world.RunningCluster;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** The description of a cluster at one place of a test class. {@code toString} names the place. */
-public interface ClusterRequest<C extends ClusterHandle> {
+public interface ClusterRequest<C extends RunningCluster> {
 
     /** {@return how long the cluster lives} */
     Scope scope();
@@ -20,6 +20,11 @@ public interface ClusterRequest<C extends ClusterHandle> {
      * @throws ExtensionConfigurationException if a value is not allowed; the message has the place, the value and the allowed values
      */
     void check(ClusterDefaults defaults);
+
+    /** {@return the seed that the description or a parameter has chosen; 0 for any seed} */
+    default long seed(ClusterDefaults defaults) {
+        return defaults.seed();
+    }
 
     /** {@return the spec if the test asks for a shared cluster, and otherwise empty; throws the same exception as {@link #check}} */
     Optional<ClusterSpec<C>> shared(ClusterDefaults defaults);
@@ -32,7 +37,7 @@ public interface ClusterRequest<C extends ClusterHandle> {
     StoredCluster<C> start(ClusterDefaults defaults);
 
     /** An annotation, on a class or a method. */
-    record Annotated<A extends Annotation, C extends ClusterHandle>(
+    record Annotated<A extends Annotation, C extends RunningCluster>(
             ClusterSystem<A, C> system, A annotation, AnnotatedElement element) implements ClusterRequest<C> {
 
         @Override
@@ -48,6 +53,11 @@ public interface ClusterRequest<C extends ClusterHandle> {
         @Override
         public Optional<ClusterSpec<C>> shared(ClusterDefaults defaults) {
             return scope() == Scope.SHARED ? Optional.of(spec(defaults)) : Optional.empty();
+        }
+
+        @Override
+        public long seed(ClusterDefaults defaults) {
+            return spec(defaults).seed();
         }
 
         private ClusterSpec<C> spec(ClusterDefaults defaults) {

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
+import io.embeddedcluster.world.RunningCluster;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Locale;
@@ -15,12 +15,12 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * Describes a system, such as Kafka, to the extension: its annotations, its configuration parameters, and what it injects. The
  * defaults suit a system that has only an annotation, and injects only the handle of its cluster.
  *
- * <p>Threading: any thread, several at a time. Implementations have no state.
+ * <p>Only the testkit implements this interface. Threading: any thread, several at a time. Implementations have no state.
  *
  * @param <A> the annotation by which a test asks for a cluster
  * @param <C> a running cluster
  */
-public interface ClusterSystem<A extends Annotation, C extends ClusterHandle> {
+public interface ClusterSystem<A extends Annotation, C extends RunningCluster> {
 
     /** {@return the annotation by which a test class or method asks for a cluster} */
     Class<A> annotation();
@@ -89,13 +89,10 @@ public interface ClusterSystem<A extends Annotation, C extends ClusterHandle> {
     }
 
     /** {@return the owner of the test's cluster, or empty if it is JUnit's store} */
-    default Optional<ClusterOwner<C>> otherOwner(ExtensionContext test) {
-        return Optional.empty();
-    }
-
-    /** {@return whether the exception of this test must keep its type, so that the findings of a history cannot come before its message} */
-    default boolean keepsFailure(ExtensionContext test) {
-        return false;
+    default Optional<ClusterOwner> otherOwner(ExtensionContext test) {
+        return ClusterOwner.ALL.stream()
+                .filter(owner -> owner.annotationName().equals(annotation().getName()) && owner.owns(test))
+                .findFirst();
     }
 
     /** {@return more about the state of a cluster, for the report of a failed test; may be empty} */

@@ -20,6 +20,9 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  */
 public final class ConfigurationParameters {
 
+    /** The seed of the clusters of all systems, unless the parameter of a system has another seed. */
+    static final String WORLD_SEED = "embeddedcluster.seed";
+
     private final String prefix;
     private final String seed;
     private final List<String> numbers;
@@ -121,12 +124,13 @@ public final class ConfigurationParameters {
                 readSettings.put(name, value);
             });
         }
-        Optional<String> seedGiven = values.apply(seed);
-        seedGiven.ifPresent(value -> given.add(seed + "=" + value));
+        String seedName = values.apply(seed).isPresent() ? seed : WORLD_SEED;
+        Optional<String> seedGiven = values.apply(seedName);
+        seedGiven.ifPresent(value -> given.add(seedName + "=" + value));
         return new ClusterDefaults(
                 read,
                 readSettings,
-                seedGiven.map(value -> parse(seed, value, Long::valueOf)).orElse(0L),
+                seedGiven.map(value -> parse(seedName, value, Long::valueOf)).orElse(0L),
                 given);
     }
 

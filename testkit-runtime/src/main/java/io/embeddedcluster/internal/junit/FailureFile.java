@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.report.Report;
+import io.embeddedcluster.internal.report.Timeline;
 import java.io.FileOutputStream;
 import java.io.FileWriter;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Writes the whole journal of a cluster and its HTML report to files if its test failed. The files are next to the reports of the build,
+ * Writes the whole journal of a world and its HTML report to files if its test failed. The files are next to the reports of the build,
  * where CI collects them.
  */
 final class FailureFile {
@@ -34,47 +34,37 @@ final class FailureFile {
     /**
      * Writes the journal, and reports its path to JUnit.
      *
-     * @param isFirst true to replace the file of an earlier run; false to append the journal, because the file already has the journal of
-     *     another cluster of this test
      * @return the path, or the reason why the file could not be written
      */
-    static String writeJournal(ExtensionContext test, ClusterHandle cluster, boolean isFirst) {
+    static String writeJournal(ExtensionContext test, Timeline timeline) {
         Path file = reports().resolve(fileName(name(test)) + ".journal.txt").toAbsolutePath();
         try {
             Files.createDirectories(file.getParent());
-            try (PrintWriter out = new PrintWriter(new FileWriter(file.toFile(), StandardCharsets.UTF_8, !isFirst))) {
-                out.println(cluster.describe());
-                cluster.journal().entries().forEach(out::println);
+            try (PrintWriter out = new PrintWriter(new FileWriter(file.toFile(), StandardCharsets.UTF_8))) {
+                out.println(timeline.describe());
+                timeline.entries().forEach(out::println);
             }
         } catch (IOException e) {
             return "could not be written: " + e;
         }
-        if (isFirst) {
-            test.publishReportEntry("journal", file.toString());
-        }
+        test.publishReportEntry("journal", file.toString());
         return file.toString();
     }
 
     /**
      * Writes the page.
      *
-     * @param isFirst true to replace the file of an earlier run; false to add the cluster to the page of another cluster of this test
      * @param beginMicros when the test began, on the clock of the journal
      * @return the path as a URL, which terminals and IDEs can open, or the reason why the file could not be written
      */
-    static String writePage(
-            ExtensionContext test, ClusterHandle cluster, boolean isFirst, Throwable failure, long beginMicros) {
+    static String writePage(ExtensionContext test, Timeline timeline, Throwable failure, long beginMicros) {
         try {
             // In a URL, the # before the number of a run would end the path.
             Path file = Files.createDirectories(reports())
                     .resolve(fileName(name(test)).replace("#", "") + ".html");
             Report report = new Report(name(test), failure.toString(), beginMicros);
-            try (OutputStream out = new FileOutputStream(file.toFile(), !isFirst)) {
-                if (isFirst) {
-                    report.write(cluster, out);
-                } else {
-                    report.append(cluster, out);
-                }
+            try (OutputStream out = new FileOutputStream(file.toFile())) {
+                report.write(timeline, out);
             }
             return file.toUri().toString();
         } catch (IOException | RuntimeException | OutOfMemoryError e) {

@@ -1,10 +1,12 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.engine.ClusterHandle;
-import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -82,25 +84,30 @@ abstract class FailureReports
         }
     }
 
-    private Throwable withCluster(ExtensionContext context, Throwable failure) {
-        return withCluster(system, context, failure);
-    }
-
     /** Remembers when a test begins, so that its failure does not show the findings of earlier tests. */
     final void markBeginning(ExtensionContext test) {
         ClusterDeclaration.find(system, test)
                 .flatMap(ClusterDeclaration::runningCluster)
-                .map(cluster -> EventJournal.microsOf(cluster.journal()))
+                .map(cluster -> ClusterParts.of(cluster).engine().journal().nowMicros())
                 .ifPresent(micros -> ClusterDeclaration.store(system, test).put(History.class, micros));
     }
 
-    private static <C extends ClusterHandle> Throwable withCluster(
-            ClusterSystem<?, C> system, ExtensionContext context, Throwable failure) {
-        Long sinceMicros = ClusterDeclaration.store(system, context).get(History.class, Long.class);
-        return ClusterDeclaration.find(system, context)
-                .flatMap(ClusterDeclaration::runningCluster)
-                .map(cluster -> ClusterAtFailure.attachTo(
-                        failure, system, cluster, context, sinceMicros == null ? 0 : sinceMicros))
-                .orElse(failure);
+    /** The first extension that sees the failure reports the clusters of all systems. */
+    private static Throwable withCluster(ExtensionContext context, Throwable failure) {
+        List<ClusterAtFailure.Shown<?>> clusters = TestWorlds.declarations(context).stream()
+                .<ClusterAtFailure.Shown<?>>flatMap(declaration -> shown(declaration).stream())
+                .toList();
+        if (clusters.isEmpty()) {
+            return failure;
+        }
+        Long sinceMicros =
+                ClusterDeclaration.store(clusters.get(0).system(), context).get(History.class, Long.class);
+        return ClusterAtFailure.attachTo(
+                failure, clusters, Optional.of(context), sinceMicros == null ? 0 : sinceMicros);
+    }
+
+    private static <C extends RunningCluster> Optional<ClusterAtFailure.Shown<C>> shown(
+            ClusterDeclaration<C> declaration) {
+        return declaration.runningCluster().map(cluster -> new ClusterAtFailure.Shown<>(declaration.system(), cluster));
     }
 }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Field;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class FilledFields {
     private final List<Field> fields;
     private final @Nullable Object instance;
     private final ExtensionContext context;
-    private @Nullable ClusterHandle cluster;
+    private @Nullable RunningCluster cluster;
 
     private FilledFields(
             ClusterSystem<?, ?> system, List<Field> fields, @Nullable Object instance, ExtensionContext context) {
@@ -51,12 +51,12 @@ final class FilledFields {
 
     /** Remembers which cluster the constructor of a test class received. */
     static void constructorIsGiven(ClusterSystem<?, ?> system, Class<?> testClass, ExtensionContext context) {
-        ClusterHandle cluster = ClusterDeclaration.require(system, context).cluster();
+        RunningCluster cluster = ClusterDeclaration.require(system, context).cluster();
         ClusterDeclaration.store(system, context).put(new ConstructorKey(testClass), new Constructed(cluster));
     }
 
     /** Wraps the cluster, so that JUnit does not close it. */
-    private record Constructed(ClusterHandle cluster) {}
+    private record Constructed(RunningCluster cluster) {}
 
     /**
      * Fills the fields of a test again if the owner of the cluster has replaced the cluster.
@@ -64,7 +64,7 @@ final class FilledFields {
      * @throws ExtensionConfigurationException if a constructor received the old cluster
      */
     static void followCluster(ClusterSystem<?, ?> system, ExtensionContext test) {
-        ClusterHandle cluster = ClusterDeclaration.require(system, test).cluster();
+        RunningCluster cluster = ClusterDeclaration.require(system, test).cluster();
         for (Object instance : test.getRequiredTestInstances().getAllInstances()) {
             Class<?> testClass = instance.getClass();
             Constructed constructed =
@@ -86,7 +86,7 @@ final class FilledFields {
     }
 
     private void followCluster() {
-        ClusterHandle current = ClusterDeclaration.require(system, context).cluster();
+        RunningCluster current = ClusterDeclaration.require(system, context).cluster();
         if (current != cluster) {
             ClusterFields marked = new ClusterFields(system);
             for (Field field : fields) {

@@ -1,8 +1,11 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.World;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
@@ -15,15 +18,28 @@ final class Injector {
         this.system = system;
     }
 
+    /** {@return whether a parameter or field of this type can be filled} */
+    static boolean injects(ClusterSystem<?, ?> system, Class<?> type) {
+        return type == World.class || system.injects(type);
+    }
+
     Object provide(Parameter parameter, ExtensionContext context) {
-        return provide(system, InjectionPoint.of(parameter, store(context)), context);
+        return provide(parameter, parameter.getType(), parameter.getParameterizedType(), context);
     }
 
     Object provide(Field field, ExtensionContext context) {
-        return provide(system, InjectionPoint.of(field, store(context)), context);
+        return provide(field, field.getType(), field.getGenericType(), context);
     }
 
-    private <C extends ClusterHandle> Object provide(
+    private Object provide(AnnotatedElement element, Class<?> type, Type genericType, ExtensionContext context) {
+        if (type == World.class) {
+            ClusterDeclaration.require(system, context).check();
+            return TestWorlds.of(context);
+        }
+        return provide(system, new InjectionPoint(element, type, genericType, () -> TestWorlds.of(context)), context);
+    }
+
+    private <C extends RunningCluster> Object provide(
             ClusterSystem<?, C> system, InjectionPoint place, ExtensionContext context) {
         C cluster = ClusterDeclaration.require(system, context).cluster();
         InjectedResource resource = system.provide(cluster, place);

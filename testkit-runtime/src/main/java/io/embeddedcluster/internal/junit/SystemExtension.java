@@ -1,13 +1,17 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.world.World;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Starts the cluster that a test asks for, and injects clients and handles into the test. Each system has a subclass, which the annotation of
@@ -25,6 +29,13 @@ public abstract class SystemExtension extends ClusterLifecycle
         super(system);
         markedFields = new ClusterFields(system);
         injector = new Injector(system);
+        TestWorlds.register(system);
+    }
+
+    /** {@return the system whose extension an annotation names} */
+    public static ClusterSystem<?, ?> systemOf(Class<? extends Annotation> annotation) {
+        Class<?> extension = annotation.getAnnotation(ExtendWith.class).value()[0];
+        return ((SystemExtension) ReflectionSupport.newInstance(extension)).system;
     }
 
     /** Gives constructors and instance fields the context of the test, and so its own cluster if the test has one. */
@@ -79,12 +90,20 @@ public abstract class SystemExtension extends ClusterLifecycle
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return system.injects(parameter.getParameter().getType())
+        return (system.injects(parameter.getParameter().getType()) || injectsWorld(parameter, context))
                 && !ForeignParameters.contain(system, parameter, context)
                 && isInCharge(context)
                 && system.otherOwner(context)
                         .filter(owner -> owner.fills(parameter, context))
                         .isEmpty();
+    }
+
+    /** JUnit refuses a parameter that two extensions would fill, so only the first system of a test injects the world. */
+    private boolean injectsWorld(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == World.class
+                && TestWorlds.declarations(context).stream()
+                        .limit(1)
+                        .anyMatch(first -> first.annotation() == system.annotation());
     }
 
     @Override

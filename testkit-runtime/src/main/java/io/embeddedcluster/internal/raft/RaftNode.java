@@ -38,6 +38,7 @@ public final class RaftNode {
     private final RaftSpec spec;
     private final RaftRules rules;
     private final Host host;
+    private final RaftPlace place;
     private final StateMachine machine;
 
     private @Nullable RaftCore core;
@@ -57,6 +58,11 @@ public final class RaftNode {
 
     /** Creates a node with other rules than Raft's, so that a test can show what goes wrong without a rule. */
     public RaftNode(RaftSpec spec, RaftRules rules, Host host, StateMachine machine) {
+        this(spec, rules, host, new RaftPlace.Whole(host), machine);
+    }
+
+    RaftNode(RaftSpec spec, RaftRules rules, Host host, RaftPlace place, StateMachine machine) {
+        this.place = place;
         this.spec = spec;
         this.rules = rules;
         this.host = host;
@@ -72,15 +78,16 @@ public final class RaftNode {
         if (core != null) {
             throw new IllegalStateException("voter " + spec.self() + " has started already");
         }
-        RaftStorage opened = new RaftStorage(host.disk(), host.journal());
+        RaftStorage opened = new RaftStorage(host.disk(), place.name(), place.journal());
         RaftState state = opened.load(rules);
-        RaftCore created = new RaftCore(spec, rules, host.random("raft-election"), new Effects(opened), state);
+        RaftCore created =
+                new RaftCore(spec, rules, host.random(place.name() + "-election"), new Effects(opened), state);
         storage = opened;
         core = created;
         if (state.snapshot() != null) {
             restoreMachine(state.snapshot());
         }
-        host.network().onMessage(this::onMessage);
+        place.onMessage(this::onMessage);
         created.start(host.clock().nanos());
         afterEvent(created, opened);
     }
@@ -198,7 +205,7 @@ public final class RaftNode {
     /** Sends a message to the application on another node. It can be lost, delayed, duplicated or reordered. */
     public void send(NodeName to, ByteBuffer applicationMessage) {
         if (!isStopped) {
-            host.network().send(to, RaftMessageCodec.encode(new ApplicationMessage(applicationMessage)));
+            place.send(to, RaftMessageCodec.encode(new ApplicationMessage(applicationMessage)));
         }
     }
 
@@ -219,7 +226,7 @@ public final class RaftNode {
         }
         RaftMessage message = RaftMessageCodec.decode(bytes).orElse(null);
         if (message == null || sender.equals(spec.self())) {
-            host.journal()
+            place.journal()
                     .record(
                             "raft-message-dropped",
                             "from=" + sender + " length=" + bytes.remaining()
@@ -246,7 +253,7 @@ public final class RaftNode {
 
     private void onSynced(@Nullable DiskException failure) {
         if (failure != null) {
-            host.journal().record("raft-disk-failed", failure.toString());
+            place.journal().record("raft-disk-failed", failure.toString());
             stop();
             changeRole(RaftRole.FOLLOWER, term(), null);
         } else {
@@ -323,7 +330,7 @@ public final class RaftNode {
         @Override
         public void send(NodeName to, RaftMessage message) {
             if (!isStopped) {
-                host.network().send(to, RaftMessageCodec.encode(message));
+                place.send(to, RaftMessageCodec.encode(message));
             }
         }
 
@@ -371,7 +378,7 @@ public final class RaftNode {
 
         @Override
         public void record(String kind, String detail) {
-            host.journal().record(kind, detail);
+            place.journal().record(kind, detail);
         }
     }
 }

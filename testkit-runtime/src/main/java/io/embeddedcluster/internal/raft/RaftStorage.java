@@ -25,9 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RaftStorage {
 
-    private static final String LOG_FILE = "raft/log";
-    private static final String SNAPSHOT_FILE = "raft/snapshot";
-
+    private final String logName;
+    private final String snapshotName;
     private final DiskFile logFile;
     private final DiskFile snapshotFile;
     private final NodeJournal journal;
@@ -40,9 +39,11 @@ final class RaftStorage {
     private @Nullable RaftSnapshot unsavedSnapshot;
     private boolean needsRewrite;
 
-    RaftStorage(Disk disk, NodeJournal journal) {
-        this.logFile = disk.open(LOG_FILE);
-        this.snapshotFile = disk.open(SNAPSHOT_FILE);
+    RaftStorage(Disk disk, String folder, NodeJournal journal) {
+        this.logName = folder + "/log";
+        this.snapshotName = folder + "/snapshot";
+        this.logFile = disk.open(logName);
+        this.snapshotFile = disk.open(snapshotName);
         this.journal = journal;
     }
 
@@ -57,7 +58,7 @@ final class RaftStorage {
         long covered = snapshot == null ? 0 : snapshot.lastIndex();
         if (covered < log.baseIndex()) {
             throw new DiskException(
-                    LOG_FILE + " begins after index " + log.baseIndex() + " but the snapshot ends at " + covered);
+                    logName + " begins after index " + log.baseIndex() + " but the snapshot ends at " + covered);
         }
         if (snapshot != null && !rules.keepsEntriesAfter(snapshot, log)) {
             log.reset(snapshot);
@@ -138,7 +139,7 @@ final class RaftStorage {
         ByteBuffer body = RaftRecords.nextBody(bytes);
         if (body == null || bytes.hasRemaining()) {
             // The file is replaced in one step, so a power loss cannot damage it.
-            throw new DiskException(SNAPSHOT_FILE + " is damaged");
+            throw new DiskException(snapshotName + " is damaged");
         }
         return RaftRecords.readSnapshot(body);
     }
@@ -158,7 +159,7 @@ final class RaftStorage {
 
     private void cutTail(ByteBuffer bytes, int start) {
         if (bytes.hasRemaining()) {
-            throw new DiskException(LOG_FILE + " is damaged at byte " + start + ", with records behind it");
+            throw new DiskException(logName + " is damaged at byte " + start + ", with records behind it");
         }
         journal.record("raft-log-tail-cut", "from=" + start + " length=" + logFile.length());
         logFile.truncate(start);
@@ -175,7 +176,7 @@ final class RaftStorage {
 
     private void replayEntry(LogEntry entry) {
         if (entry.index() <= log.baseIndex() || entry.index() > log.lastIndex() + 1) {
-            throw new DiskException(LOG_FILE + " has entry " + entry.index() + " after the entries "
+            throw new DiskException(logName + " has entry " + entry.index() + " after the entries "
                     + (log.baseIndex() + 1) + " to " + log.lastIndex());
         }
         log.append(List.of(entry));

@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.report;
 
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.journal.Details;
 import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.Vocabularies;
 import io.embeddedcluster.internal.report.Run.Lane;
 import io.embeddedcluster.internal.report.Span.Kind;
 import java.util.ArrayList;
@@ -10,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Learns when each fault began and ended. A node that is down or paused counts as a fault. */
 final class FaultSpans {
 
     /** Actions of a test that disturb at one moment. */
-    private static final Set<String> MOMENTS =
-            Set.of("reset", "wipe", "session-expire", "session-disconnect", "session-move");
+    private static final Set<String> MOMENTS = Vocabularies.all().stream()
+            .flatMap(vocabulary -> vocabulary.momentaryFaults().stream())
+            .collect(Collectors.toSet());
 
     private final List<Span> spans = new ArrayList<>();
 

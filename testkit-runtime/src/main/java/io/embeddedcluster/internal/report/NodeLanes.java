@@ -1,19 +1,20 @@
 package io.embeddedcluster.internal.report;
 
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.journal.Details;
+import io.embeddedcluster.internal.journal.Vocabularies;
+import io.embeddedcluster.internal.journal.Vocabulary;
 import io.embeddedcluster.internal.report.Run.Lane;
 import io.embeddedcluster.internal.report.Span.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/**
- * Learns from the journal when each node was down, which role it had, and which partitions it led. It leaves out the partitions of internal
- * topics, because dozens of them would hide the user's partitions.
- */
+/** Learns from the journal when each node was down, which role it had, and which subjects it led, such as partitions. */
 final class NodeLanes {
 
-    /** The keys of spans. The key of a leadership is its partition, which has no space. */
+    /** The keys of spans. The key of a leadership is its subject. */
     private static final String PROCESS = "its process";
 
     private static final String ROLE = "its role";
@@ -40,8 +41,8 @@ final class NodeLanes {
         Spans node = nodes.get(entry.node());
         if (node != null) {
             readProcess(entry, node);
-            readRole(entry, node);
-            readLeadership(entry, node);
+            Roles roles = new Roles(entry, node);
+            Vocabularies.all().forEach(vocabulary -> vocabulary.readRole(entry, roles));
         }
     }
 
@@ -65,48 +66,70 @@ final class NodeLanes {
         }
     }
 
-    private void readRole(JournalEntry entry, Spans node) {
-        switch (entry.kind()) {
-            case "controller-elected" -> node.begin(ROLE, role(entry, Kind.LEADS, "controller"));
-            case "raft-leader-elected" -> {
-                // A leader writes no entry when it learns of a later term.
-                nodes.values()
-                        .forEach(each -> each.endIf(span -> span.label().equals("leader"), Details.micros(entry)));
-                node.begin(ROLE, role(entry, Kind.LEADS, "leader"));
-            }
-            case "quorum-serving" -> {
-                String mode = Details.value(entry.detail(), "mode");
-                boolean leads = mode.equals("leader") || mode.equals("standalone");
-                node.begin(ROLE, leads ? role(entry, Kind.LEADS, "leader") : role(entry, Kind.FOLLOWS, mode));
-            }
-            case "became-master" -> node.begin(ROLE, role(entry, Kind.LEADS, "master"));
-            case "became-replica" -> node.begin(ROLE, role(entry, Kind.FOLLOWS, "replica"));
-            case "cluster-ok", "replica-attached" -> {
-                // A Redis server that starts as a master writes no entry about its role.
-                if (!node.lasts(ROLE)) {
-                    node.begin(ROLE, role(entry, Kind.LEADS, "master"));
-                }
-            }
-            case "controller-resigned", "raft-leader-lost-majority", "raft-leader-left", "quorum-not-serving" ->
-                node.end(ROLE, Details.micros(entry));
-            default -> {}
+    /** Draws what one entry says about the roles of its node. */
+    private final class Roles implements Vocabulary.Roles {
+
+        private final JournalEntry entry;
+        private final Spans node;
+        private final long micros;
+
+        Roles(JournalEntry entry, Spans node) {
+            this.entry = entry;
+            this.node = node;
+            this.micros = Details.micros(entry);
         }
-    }
 
-    private static Span role(JournalEntry entry, Kind kind, String label) {
-        return Span.at(Details.micros(entry), kind, label, "", entry.detail());
-    }
+        @Override
+        public void leads(String role) {
+            node.begin(ROLE, Span.at(micros, Kind.LEADS, role, "", entry.detail()));
+        }
 
-    private static void readLeadership(JournalEntry entry, Spans node) {
-        boolean begins = entry.kind().equals("leader-began");
-        if (begins || entry.kind().equals("leader-ended")) {
-            String partition = Details.value(entry.detail(), "topicPartition");
-            node.end(partition, Details.micros(entry));
-            if (begins && !partition.startsWith("__")) {
-                node.begin(
-                        partition,
-                        Span.at(Details.micros(entry), Kind.PARTITION, partition, partition, entry.detail()));
+        @Override
+        public void leadsAlone(String role) {
+            peers().forEach(peer -> peer.endIf(span -> span.label().equals(role), micros));
+            leads(role);
+        }
+
+        /** {@return the lanes of the nodes whose names differ from the name of this node only by their numbers} */
+        private Stream<Spans> peers() {
+            String kind = entry.node().replaceAll("\\d+$", "");
+            return nodes.entrySet().stream()
+                    .filter(other -> other.getKey().startsWith(kind))
+                    .map(Map.Entry::getValue);
+        }
+
+        @Override
+        public void leadsByDefault(String role) {
+            if (!node.lasts(ROLE)) {
+                leads(role);
             }
+        }
+
+        @Override
+        public void follows(String role) {
+            node.begin(ROLE, Span.at(micros, Kind.FOLLOWS, role, "", entry.detail()));
+        }
+
+        @Override
+        public void resigns() {
+            node.end(ROLE, micros);
+        }
+
+        @Override
+        public void takesOver(String subject) {
+            peers().forEach(peer -> peer.end(subject, micros));
+            beginsToLead(subject);
+        }
+
+        @Override
+        public void beginsToLead(String subject) {
+            stopsLeading(subject);
+            node.begin(subject, Span.at(micros, Kind.PARTITION, subject, subject, entry.detail()));
+        }
+
+        @Override
+        public void stopsLeading(String subject) {
+            node.end(subject, micros);
         }
     }
 }

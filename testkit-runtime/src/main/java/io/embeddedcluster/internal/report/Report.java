@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.report;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,18 +27,13 @@ public record Report(String title, String failure, long beginMicros) {
     private static final Pattern STYLE = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
     private static final Pattern SCRIPT = Pattern.compile("<script src=\"([^\"]+)\"></script>");
 
-    /** Writes the page for a cluster. Leaves the stream open. */
-    public void write(ClusterHandle cluster, OutputStream out) throws IOException {
+    /** Writes the page. Leaves the stream open. */
+    public void write(Timeline timeline, OutputStream out) throws IOException {
         out.write(bytes(inline(inline(resource("page.html"), STYLE, "style"), SCRIPT, "script")));
-        append(cluster, out);
-    }
-
-    /** Adds a cluster to the end of a page. Leaves the stream open. */
-    public void append(ClusterHandle cluster, OutputStream out) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (Writer json =
                 new BufferedWriter(new OutputStreamWriter(new GZIPOutputStream(packed), StandardCharsets.UTF_8))) {
-            new JsonWriter(json).write(new RunReader(cluster).read(title, failure, beginMicros));
+            new JsonWriter(json).write(new RunReader(timeline).read(title, failure, beginMicros));
         }
         out.write(bytes("<script type=\"text/plain\" class=\"run\">"));
         out.write(Base64.getEncoder().encode(packed.toByteArray()));

@@ -5,7 +5,7 @@ import io.embeddedcluster.history.JournalEntry;
 import java.util.List;
 
 /**
- * All that a page shows about one cluster. The scripts of the page read it as JSON, by the names of these components.
+ * All that a page shows about one world. The scripts of the page read it as JSON, by the names of these components.
  *
  * @param seed as text, because JavaScript would round the number
  * @param state the description of the cluster at the end

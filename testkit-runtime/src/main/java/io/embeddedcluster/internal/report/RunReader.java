@@ -1,51 +1,40 @@
 package io.embeddedcluster.internal.report;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.internal.engine.ClusterHandle;
-import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.internal.journal.Details;
 import io.embeddedcluster.internal.report.Run.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
-/** Asks a cluster once for all that its page shows. If a part cannot be read, the page has the other parts and a note. */
+/** Asks a timeline once for all that its page shows. If a part cannot be read, the page has the other parts and a note. */
 final class RunReader {
 
     /** A browser needs seconds to open a page with more operations. */
     static final int MAX_OPERATIONS = 200_000;
 
-    private final ClusterHandle cluster;
+    private final Timeline timeline;
     private final List<String> notes = new ArrayList<>();
 
-    RunReader(ClusterHandle cluster) {
-        this.cluster = cluster;
+    RunReader(Timeline timeline) {
+        this.timeline = timeline;
     }
 
     Run read(String title, String failure, long beginMicros) {
-        Optional<History> history = orElse("The history", cluster::recordedHistory, Optional.empty());
-        List<Operation> operations = orElse(
-                "The operations of the clients",
-                () -> history.map(History::operations).orElse(List.of()),
-                List.of());
+        List<Operation> operations = orElse("The operations of the clients", timeline::operations, List.of());
         List<JournalEntry> journal = journal();
         long endMicros = end(journal, operations);
-        List<Finding> findings = orElse(
-                "The findings",
-                () -> history.map(all -> findingsSince(beginMicros, all)).orElse(List.of()),
-                List.of());
-        List<Lane> nodes = NodeLanes.of(orElse("The nodes", this::nodeNames, List.of()), journal, endMicros);
+        List<Finding> findings = orElse("The findings", () -> findingsSince(beginMicros), List.of());
+        List<Lane> nodes = NodeLanes.of(orElse("The nodes", timeline::nodeNames, List.of()), journal, endMicros);
         return new Run(
                 title,
                 failure,
-                Long.toString(cluster.seed()),
-                orElse("The state of the cluster", cluster::describe, ""),
+                Long.toString(timeline.seed()),
+                orElse("The state of the cluster", timeline::describe, ""),
                 beginMicros,
                 endMicros,
                 notes,
@@ -53,7 +42,7 @@ final class RunReader {
                 nodes,
                 GroupLanes.of(journal, operations, endMicros),
                 journal,
-                history.isPresent(),
+                timeline.isRecording(),
                 OperationTable.of(limited(operations, findings)),
                 findings);
     }
@@ -69,20 +58,15 @@ final class RunReader {
     }
 
     /** Earlier findings belong to other tests of the cluster. */
-    private static List<Finding> findingsSince(long beginMicros, History history) {
-        return history.findings().stream()
+    private List<Finding> findingsSince(long beginMicros) {
+        return timeline.findings().stream()
                 .filter(finding -> finding.endMicros() >= beginMicros)
                 .toList();
     }
 
-    private List<String> nodeNames() {
-        return cluster.nodes().stream().map(ClusterNode::name).toList();
-    }
-
     private List<JournalEntry> journal() {
-        List<JournalEntry> entries = cluster.journal().entries();
-        long droppedCount =
-                entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence() + 1 - entries.size();
+        List<JournalEntry> entries = timeline.entries();
+        long droppedCount = timeline.droppedCount();
         if (droppedCount > 0) {
             notes.add(String.format(
                     Locale.ROOT,
@@ -96,7 +80,7 @@ final class RunReader {
         return LongStream.concat(
                         journal.stream().mapToLong(Details::micros),
                         operations.stream().mapToLong(Operation::endMicros))
-                .reduce(EventJournal.microsOf(cluster.journal()), Math::max);
+                .reduce(timeline.nowMicros(), Math::max);
     }
 
     /** {@return the operations around the most serious finding, or else the newest ones} */

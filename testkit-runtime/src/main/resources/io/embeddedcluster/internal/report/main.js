@@ -12,21 +12,6 @@ function drawInNextFrame() {
   drawInNextFrame.request = requestAnimationFrame(draw);
 }
 
-/** A test with clusters of several systems has one run for each. The address of the page chooses one. */
-function chosenRun() {
-  const runs = [...document.querySelectorAll('script.run')];
-  const chosen = runs[Number(new URLSearchParams(location.search).get('cluster')) - 1] ?? runs[0];
-  if (runs.length > 1) {
-    runs.forEach((each, index) => {
-      const link = element('a', '', `Cluster ${index + 1}`);
-      link.href = `?cluster=${index + 1}`;
-      link.setAttribute('aria-current', each === chosen);
-      byId('clusters').append(link);
-    });
-  }
-  return chosen.textContent;
-}
-
 /** Paper is light, and has another width. */
 function prepareForPaper() {
   let screenTheme;
@@ -47,7 +32,7 @@ function prepareForPaper() {
 async function start() {
   useTheme(matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
   byId('waiting').textContent = 'Reading the run …';
-  await readRun(chosenRun());
+  await readRun(document.querySelector('script.run').textContent);
   showSummary();
   buildTimeline();
   buildTabs();

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 /** Changes the ACLs of users through a broker, as an administrator does, and waits until the brokers obey the change. */
 final class BrokerAcls implements UserAcls {
 
-    private final RunningCluster cluster;
+    private final EmbeddedNodes cluster;
 
-    BrokerAcls(RunningCluster cluster) {
+    BrokerAcls(EmbeddedNodes cluster) {
         this.cluster = cluster;
     }
 

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 /** The groups that our brokers coordinate. Threading: any thread but an event loop. */
 final class BrokerGroups implements Groups {
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
 
-    BrokerGroups(RunningCluster running) {
+    BrokerGroups(EmbeddedNodes running) {
         this.running = running;
     }
 

@@ -4,53 +4,51 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.internal.consistency.QuorumCheck;
-import io.embeddedcluster.internal.consistency.QuorumFindingKind;
-import io.embeddedcluster.internal.delivery.DeliveryCheck;
-import io.embeddedcluster.internal.delivery.EffectCheck;
-import io.embeddedcluster.internal.delivery.Evidence;
-import io.embeddedcluster.internal.delivery.LeaderLog;
+import io.embeddedcluster.internal.effect.EffectLog;
+import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
-import io.embeddedcluster.internal.engine.kafka.UnusedChecks;
+import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.history.Hints;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.judge.consistency.QuorumCheck;
+import io.embeddedcluster.internal.judge.consistency.QuorumFindingKind;
+import io.embeddedcluster.internal.judge.delivery.DeliveryCheck;
+import io.embeddedcluster.internal.judge.delivery.EffectCheck;
+import io.embeddedcluster.internal.judge.delivery.Evidence;
+import io.embeddedcluster.internal.judge.delivery.LeaderLog;
+import io.embeddedcluster.internal.judge.operation.Effect;
+import io.embeddedcluster.internal.judge.operation.KafkaOperation;
+import io.embeddedcluster.internal.judge.operation.PartitionId;
+import io.embeddedcluster.internal.judge.recording.Recording;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
-import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
-import io.embeddedcluster.internal.operation.Call;
-import io.embeddedcluster.internal.operation.Effect;
-import io.embeddedcluster.internal.operation.KafkaOperation;
-import io.embeddedcluster.internal.operation.PartitionId;
-import io.embeddedcluster.internal.operation.RecordText;
-import io.embeddedcluster.internal.operation.Sender;
-import io.embeddedcluster.internal.recording.Recording;
+import io.embeddedcluster.world.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The history that our brokers and quorum nodes record, and its checks. Threading: any thread but an event loop. */
 final class BrokerHistory implements KafkaHistory, Hints {
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
     private final Recording recording;
-    private final Map<String, Long> effectCounts = new ConcurrentHashMap<>();
-    private final Map<String, List<Finding>> latestOfEffects = new ConcurrentHashMap<>();
-    private final UnusedChecks unusedChecks = new UnusedChecks();
 
-    BrokerHistory(RunningCluster running) {
+    BrokerHistory(EmbeddedNodes running) {
         this.running = running;
         this.recording = running.recording();
     }
@@ -69,40 +67,25 @@ final class BrokerHistory implements KafkaHistory, Hints {
     @Override
     public void clear() {
         recording.clear();
-        effectCounts.clear();
-        latestOfEffects.clear();
+        effects().clear();
     }
 
     @Override
     public List<Operation> operations() {
         requireOpen();
-        return recording.operations().stream().map(KafkaOperation::view).toList();
+        return Effect.among(recording.operations(), effects().all()).stream()
+                .map(KafkaOperation::view)
+                .toList();
     }
 
-    /** An application may still be at work while its cluster closes. Its effects are then dropped. */
-    @Override
-    public void addEffect(String list, String value) {
-        long micros = recording.tick();
-        Call call = new Call(new Sender(Thread.currentThread().getName(), "", ""), micros, micros, ErrorCode.NONE);
-        recording.add(new Effect(call, list, RecordText.of(value)));
-        effectCounts.merge(list, 1L, Long::sum);
-    }
-
-    @Override
-    public UnusedChecks unusedChecks() {
-        return unusedChecks;
-    }
-
-    @Override
-    public long effectCount(String list) {
-        return effectCounts.getOrDefault(list, 0L);
+    private EffectLog effects() {
+        return running.live().effects();
     }
 
     @Override
     public List<Finding> findings() {
         HistorySetting.requireOn(recording.isOn());
-        List<Finding> findings = new ArrayList<>();
-        new TreeMap<>(latestOfEffects).values().forEach(findings::addAll);
+        List<Finding> findings = new ArrayList<>(effects().findings());
         findings.addAll(findingsOfClients());
         findings.sort(Comparator.comparing(Finding::status));
         return findings;
@@ -120,14 +103,16 @@ final class BrokerHistory implements KafkaHistory, Hints {
         List<Finding> gaps = new ArrayList<>();
         return running.brokers().isEmpty()
                 ? List.of()
-                : withOperations(operations -> evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
-                        .map(evidence -> DeliveryCheck.hints(evidence, journal()))
-                        .orElse(List.of()));
+                : withOperations(
+                        effects()::all,
+                        operations -> evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
+                                .map(evidence -> DeliveryCheck.hints(evidence, journal()))
+                                .orElse(List.of()));
     }
 
     /** {@return the findings without those of effects; a partition that cannot be read does not hide the other findings} */
     private List<Finding> findingsOfClients() {
-        return withOperations(operations -> {
+        return withOperations(effects()::all, operations -> {
             List<Finding> gaps = new ArrayList<>();
             List<Finding> findings = new ArrayList<>();
             if (!running.brokers().isEmpty()) {
@@ -142,14 +127,43 @@ final class BrokerHistory implements KafkaHistory, Hints {
 
     /** An effect may belong to any record, so this check needs all partitions. */
     @Override
-    public List<Finding> check(EffectQuestion question) {
+    public List<Finding> check(EffectQuestion question, List<ReportedEffect> effects) {
         List<Finding> gaps = new ArrayList<>();
-        List<Finding> findings = withOperations(operations -> evidence(operations, question.topics()::contains, gaps)
-                .filter(evidence -> gaps.isEmpty())
-                .map(evidence -> EffectCheck.of(question, evidence, journal(), recording.tick()))
-                .orElseGet(() -> List.of(gaps.get(0))));
-        latestOfEffects.put(question.list(), findings);
-        return findings;
+        return withOperations(
+                () -> effects,
+                operations -> evidence(operations, question.topics()::contains, gaps)
+                        .filter(evidence -> gaps.isEmpty())
+                        .map(evidence -> EffectCheck.of(question, evidence, journal(), recording.tick()))
+                        .orElseGet(() -> List.of(gaps.get(0))));
+    }
+
+    @Override
+    public boolean has(String topic) {
+        return running.image()
+                .filter(image -> image.topics().containsKey(topic))
+                .isPresent();
+    }
+
+    @Override
+    public List<Finding> check(
+            EffectQuery query,
+            List<String> topics,
+            Optional<Function<Message, Optional<String>>> naming,
+            List<ReportedEffect> effects) {
+        return check(
+                new EffectQuestion(
+                        query.list(),
+                        topics,
+                        query.guarantee(),
+                        naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record)))),
+                effects);
+    }
+
+    private static Message message(String topic, StoredRecord record) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        Optional.ofNullable(record.key()).ifPresent(key -> fields.put("key", RecordText.whole(key)));
+        Optional.ofNullable(record.value()).ifPresent(value -> fields.put("value", RecordText.whole(value)));
+        return new Message(topic, fields);
     }
 
     private List<JournalEntry> journal() {
@@ -157,16 +171,18 @@ final class BrokerHistory implements KafkaHistory, Hints {
     }
 
     /** {@return the findings of a check, or the reason why the check cannot have all operations} */
-    private List<Finding> withOperations(Function<List<KafkaOperation>, List<Finding>> check) {
+    private List<Finding> withOperations(
+            Supplier<List<ReportedEffect>> effects, Function<List<KafkaOperation>, List<Finding>> check) {
         requireOpen();
         try {
-            return check.apply(recording.operations());
+            List<ReportedEffect> earlier = effects.get(); // each of them follows the operations that explain it
+            return check.apply(Effect.among(recording.operations(), earlier));
         } catch (IncompleteHistoryException reason) {
-            return List.of(DeliveryCheck.incomplete(String.valueOf(reason.getMessage()), recording.tick()));
+            return List.of(IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), recording.tick()));
         } catch (OutOfMemoryError full) {
             // The recording only estimates the memory, and knows neither the logs nor the test's own objects. The
             // memory is free again here.
-            return List.of(DeliveryCheck.incomplete(
+            return List.of(IncompleteHistoryException.finding(
                     "the history and the logs do not fit into the heap" + IncompleteHistoryException.REMEDY,
                     recording.tick()));
         }
@@ -187,7 +203,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
     }
 
     private Finding gap(EngineException reason) {
-        return DeliveryCheck.incomplete(String.valueOf(reason.getMessage()), recording.tick());
+        return IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), recording.tick());
     }
 
     private Evidence withLogs(List<KafkaOperation> operations, Predicate<String> topics, List<Finding> gaps) {

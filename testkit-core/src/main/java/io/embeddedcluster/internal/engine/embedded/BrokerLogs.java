@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.check.LogContent;
-import io.embeddedcluster.internal.check.ReplicaLog;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.judge.check.LogContent;
+import io.embeddedcluster.internal.judge.check.ReplicaLog;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.replication.ReplicaStatus;
 import java.nio.ByteBuffer;
@@ -14,9 +14,9 @@ import java.util.function.Function;
 /** Reads the logs of replicas, for users and for checks. Threading: any thread but an event loop. */
 final class BrokerLogs {
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
 
-    BrokerLogs(RunningCluster running) {
+    BrokerLogs(EmbeddedNodes running) {
         this.running = running;
     }
 

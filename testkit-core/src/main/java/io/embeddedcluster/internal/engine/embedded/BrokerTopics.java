@@ -23,10 +23,10 @@ final class BrokerTopics implements Topics {
 
     private static final BrokerRules RULES = new BrokerRules();
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
     private final BrokerLogs logs;
 
-    BrokerTopics(RunningCluster running) {
+    BrokerTopics(EmbeddedNodes running) {
         this.running = running;
         this.logs = new BrokerLogs(running);
     }

@@ -20,9 +20,9 @@ import java.util.function.Function;
 /** The transactions that our brokers coordinate. Threading: any thread but an event loop. */
 final class BrokerTransactions implements Transactions {
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
 
-    BrokerTransactions(RunningCluster running) {
+    BrokerTransactions(EmbeddedNodes running) {
         this.running = running;
     }
 

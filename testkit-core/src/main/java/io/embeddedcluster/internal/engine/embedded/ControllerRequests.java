@@ -12,9 +12,9 @@ final class ControllerRequests {
 
     static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final RunningCluster cluster;
+    private final EmbeddedNodes cluster;
 
-    ControllerRequests(RunningCluster cluster) {
+    ControllerRequests(EmbeddedNodes cluster) {
         this.cluster = cluster;
     }
 

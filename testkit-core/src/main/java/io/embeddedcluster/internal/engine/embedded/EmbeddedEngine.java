@@ -3,9 +3,9 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
-import io.embeddedcluster.internal.check.ClusterCheck;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -14,7 +14,6 @@ import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
-import io.embeddedcluster.internal.engine.kafka.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.Groups;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -27,6 +26,7 @@ import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.judge.check.ClusterCheck;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
                     Stream.of(NodeCapability.values()), Stream.of(KafkaCapability.values()))
             .collect(Collectors.toUnmodifiableSet());
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
     private final List<NodeControl> brokers = new CopyOnWriteArrayList<>();
     private final List<QuorumNodeControl> quorum = new CopyOnWriteArrayList<>();
     private final BrokerTopics topics;
@@ -54,7 +54,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     private final BrokerHistory history;
 
     /** Makes the engine of a running cluster. */
-    public EmbeddedEngine(RunningCluster running) {
+    public EmbeddedEngine(EmbeddedNodes running) {
         super(running.live());
         this.running = running;
         running.brokerIds().forEach(id -> brokers.add(new SlotControl(id, running.broker(id))));
@@ -207,7 +207,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public CheckResult check() {
         CheckResult result = new ClusterCheck(RunningTruth.of(running)).result();
-        return history.isRecording() ? FindingsResult.add(result, history.findingsOfCheck()) : result;
+        return history.isRecording() ? FindingsResult.add(result, history.findingsOfCheck(), "Kafka") : result;
     }
 
     @Override

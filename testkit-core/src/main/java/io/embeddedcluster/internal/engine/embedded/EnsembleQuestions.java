@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.check.EnsembleTruth;
-import io.embeddedcluster.internal.check.QuorumContent;
-import io.embeddedcluster.internal.check.QuorumReplica;
-import io.embeddedcluster.internal.check.TermStart;
-import io.embeddedcluster.internal.check.ZnodeState;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.judge.check.EnsembleTruth;
+import io.embeddedcluster.internal.judge.check.QuorumContent;
+import io.embeddedcluster.internal.judge.check.QuorumReplica;
+import io.embeddedcluster.internal.judge.check.TermStart;
+import io.embeddedcluster.internal.judge.check.ZnodeState;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
 import io.embeddedcluster.internal.zookeeper.ServerSnapshot;
 import io.embeddedcluster.internal.zookeeper.replicated.StateSnapshot;
@@ -41,9 +41,9 @@ final class EnsembleQuestions {
      */
     private static final long TRANSACTIONS_TO_COMPARE = 256;
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
 
-    EnsembleQuestions(RunningCluster running) {
+    EnsembleQuestions(EmbeddedNodes running) {
         this.running = running;
     }
 

@@ -23,9 +23,9 @@ final class LatencyWarningLinks extends FabricLinks {
     /** A ping with its answer, or a new connection, takes at most this many latencies. */
     private static final int LATENCIES_IN_SESSION = 4;
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
 
-    LatencyWarningLinks(RunningCluster running) {
+    LatencyWarningLinks(EmbeddedNodes running) {
         super(running.live());
         this.running = running;
     }

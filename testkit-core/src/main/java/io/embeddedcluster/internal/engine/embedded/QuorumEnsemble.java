@@ -14,10 +14,10 @@ import java.util.OptionalInt;
 /** The state and the sessions of our quorum nodes. Threading: any thread but an event loop. */
 final class QuorumEnsemble implements Ensemble {
 
-    private final RunningCluster running;
+    private final EmbeddedNodes running;
     private final EnsembleSessions sessions;
 
-    QuorumEnsemble(RunningCluster running) {
+    QuorumEnsemble(EmbeddedNodes running) {
         this.running = running;
         this.sessions = running.sessions();
     }

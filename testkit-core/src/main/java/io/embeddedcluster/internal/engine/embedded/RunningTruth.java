@@ -1,18 +1,18 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.check.AcknowledgementLedger;
-import io.embeddedcluster.internal.check.ClusterTruth;
-import io.embeddedcluster.internal.check.EnsembleTruth;
-import io.embeddedcluster.internal.check.ReplicaLog;
+import io.embeddedcluster.internal.judge.check.AcknowledgementLedger;
+import io.embeddedcluster.internal.judge.check.ClusterTruth;
+import io.embeddedcluster.internal.judge.check.EnsembleTruth;
+import io.embeddedcluster.internal.judge.check.ReplicaLog;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import java.util.List;
 import java.util.Optional;
 
 /** Asks our own nodes for the facts that a check needs. Threading: any thread but an event loop. */
-record RunningTruth(RunningCluster running, BrokerLogs logs) implements ClusterTruth {
+record RunningTruth(EmbeddedNodes running, BrokerLogs logs) implements ClusterTruth {
 
-    static RunningTruth of(RunningCluster running) {
+    static RunningTruth of(EmbeddedNodes running) {
         return new RunningTruth(running, new BrokerLogs(running));
     }
 

@@ -10,10 +10,10 @@ import java.util.List;
 /** Deletes topics through the controller, as an administrator does, and waits until no broker knows them. */
 final class TopicRemoval {
 
-    private final RunningCluster cluster;
+    private final EmbeddedNodes cluster;
     private final ControllerRequests requests;
 
-    TopicRemoval(RunningCluster cluster) {
+    TopicRemoval(EmbeddedNodes cluster) {
         this.cluster = cluster;
         this.requests = new ControllerRequests(cluster);
     }

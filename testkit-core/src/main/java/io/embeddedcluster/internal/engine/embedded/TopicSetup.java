@@ -14,13 +14,13 @@ import java.util.TreeSet;
 /** Creates topics through the controller, as an administrator does, and waits until all brokers know them. */
 final class TopicSetup {
 
-    private final RunningCluster cluster;
+    private final EmbeddedNodes cluster;
     private final ControllerRequests requests;
 
     /** Topics that did not exist before a request, and that a controller may have created before it lost its role. */
     private final Set<String> maybeCreated = new TreeSet<>();
 
-    TopicSetup(RunningCluster cluster) {
+    TopicSetup(EmbeddedNodes cluster) {
         this.cluster = cluster;
         this.requests = new ControllerRequests(cluster);
     }

@@ -3,7 +3,7 @@
  * handles. The code of the nodes and the public handles are in other packages.
  *
  * <p>Entry classes: {@link io.embeddedcluster.internal.engine.embedded.EmbeddedEngine}, and {@link
- * io.embeddedcluster.internal.engine.embedded.RunningCluster} behind it. Threading: called from outside the event loops. Each call runs on
+ * io.embeddedcluster.internal.engine.embedded.EmbeddedNodes} behind it. Threading: called from outside the event loops. Each call runs on
  * the event loop of its node and waits for the result, with a deadline.
  */
 @NullMarked

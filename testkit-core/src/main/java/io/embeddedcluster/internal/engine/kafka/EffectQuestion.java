@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.effect.Guarantee;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,13 +16,6 @@ public record EffectQuestion(String list, List<String> topics, Guarantee guarant
     /** Copies the list. */
     public EffectQuestion {
         topics = List.copyOf(topics);
-    }
-
-    /** What the application promises. */
-    public enum Guarantee {
-        EXACTLY_ONCE,
-        AT_LEAST_ONCE,
-        IN_ORDER_PER_KEY
     }
 
     /** The test's own rule for the effect of a record. */

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
+import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -85,9 +86,20 @@ public interface KafkaEngine extends Engine {
     List<PushedMetrics> pushedMetrics();
 
     /** {@return what clients did; needs {@link KafkaCapability#HISTORY}} */
+    @Override
     default KafkaHistory history() {
         require(KafkaCapability.HISTORY, "a history");
         throw new IllegalStateException("engine " + name() + " has the capability HISTORY, but no history");
+    }
+
+    @Override
+    default boolean hasHistory() {
+        return capabilities().contains(KafkaCapability.HISTORY);
+    }
+
+    @Override
+    default Optional<MessageSources> sources() {
+        return hasHistory() && !brokers().isEmpty() ? Optional.of(history()) : Optional.empty();
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.judge.promise.SeenOnWire;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.RecordFormatException;
-import io.embeddedcluster.internal.promise.SeenOnWire;
 
 /** Identifies a batch without a sequence by its records. A broker may change the compression and the timestamps, so the bytes do not. */
 final class BatchContents {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.check.CheckResult;
-import io.embeddedcluster.internal.check.ClusterCheck;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -17,7 +16,9 @@ import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.engine.process.PauseSignals;
 import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.judge.check.ClusterCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

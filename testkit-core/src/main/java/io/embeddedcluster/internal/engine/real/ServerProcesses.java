@@ -1,31 +1,27 @@
 package io.embeddedcluster.internal.engine.real;
 
-import io.embeddedcluster.internal.check.AcknowledgementLedger;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
-import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
+import io.embeddedcluster.internal.engine.process.ProcessNodes;
 import io.embeddedcluster.internal.engine.real.ServerAddress.Ports;
 import io.embeddedcluster.internal.engine.real.ServerConfigs.Server;
-import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
-import io.embeddedcluster.internal.host.live.PortReservation;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
+import io.embeddedcluster.internal.judge.check.AcknowledgementLedger;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.observer.NodeObserver;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -36,15 +32,11 @@ import java.util.stream.Stream;
  */
 final class ServerProcesses implements AutoCloseable {
 
-    /** Six JVMs start at once, perhaps on a busy machine. */
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
-
-    private static final DiskPolicy NO_DISK = new DiskPolicy(DiskSpace.unlimited(), false);
-
     private final ClusterPlan plan;
     private final KafkaCode code;
     private final ServerConfigs configs;
     private final String clusterId;
+    private final ProcessNodes processes;
     private final LiveNodes live;
     private final ChildProcesses children;
     private final AcknowledgementLedger ledger = new AcknowledgementLedger();
@@ -53,8 +45,6 @@ final class ServerProcesses implements AutoCloseable {
     private final List<NodeSlot<ServerNode>> brokers = new CopyOnWriteArrayList<>();
     private final List<NodeSlot<ServerNode>> controllers = new CopyOnWriteArrayList<>();
     private final List<Server> servers = new CopyOnWriteArrayList<>();
-    private final List<PortReservation> processPorts = new ArrayList<>();
-    private final Map<String, ServerProcess> processes = new ConcurrentHashMap<>();
 
     private ServerProcesses(ClusterPlan plan, KafkaCode code, long seed) {
         this.plan = plan;
@@ -62,8 +52,9 @@ final class ServerProcesses implements AutoCloseable {
         this.configs = new ServerConfigs(plan); // checks all configs before anything starts
         this.clusterId =
                 Uuid.random(new RandomStreams(seed).stream("cluster-id")).toString();
-        this.children = new ChildProcesses();
-        this.live = new LiveNodes(seed);
+        this.processes = new ProcessNodes(seed, KafkaMain.class, PasswordFileHandler.class);
+        this.children = processes.children();
+        this.live = processes.live();
     }
 
     /**
@@ -74,17 +65,8 @@ final class ServerProcesses implements AutoCloseable {
      */
     static ServerProcesses start(ClusterPlan plan, KafkaCode code) {
         ServerProcesses started = new ServerProcesses(plan, code, LiveNodes.seedFor(plan.seed()));
-        try {
-            started.boot();
-            return started;
-        } catch (RuntimeException | Error problem) {
-            try {
-                started.close();
-            } catch (RuntimeException whileClosing) {
-                problem.addSuppressed(whileClosing);
-            }
-            throw problem;
-        }
+        started.processes.orClose(started::boot);
+        return started;
     }
 
     private void boot() {
@@ -99,38 +81,7 @@ final class ServerProcesses implements AutoCloseable {
             addController(id, peers);
         }
         prepareProcesses();
-        slots().forEach(NodeSlot::start);
-        boolean areReady = live.await("all servers accept connections", START_LIMIT, () -> {
-            slots().filter(slot -> !slot.isRunning()).findFirst().ifPresent(slot -> {
-                throw new EngineException(
-                        code.suspectedFlaw().map(flaw -> flaw + ".\n").orElse("") + slot.name()
-                                + " did not start; its last lines:\n" + lastLines(slot));
-            });
-            return slots().allMatch(ServerProcesses::isReady);
-        });
-        if (!areReady) {
-            NodeSlot<ServerNode> late =
-                    slots().filter(slot -> !isReady(slot)).findFirst().orElseThrow();
-            throw new EngineException(late.name() + " accepts no connections after " + START_LIMIT
-                    + "; its last lines:\n" + lastLines(late));
-        }
-    }
-
-    private String lastLines(NodeSlot<?> slot) {
-        return process(slot.name()).lastLines();
-    }
-
-    private ServerProcess process(NodeName node) {
-        return Objects.requireNonNull(processes.get(node.value()));
-    }
-
-    private static boolean isReady(NodeSlot<ServerNode> slot) {
-        return slot.ask("say whether its process accepts connections", ServerNode::isReady)
-                .orElse(false);
-    }
-
-    private Stream<NodeSlot<ServerNode>> slots() {
-        return Stream.concat(brokers.stream(), controllers.stream());
+        processes.start(() -> code.suspectedFlaw().map(flaw -> flaw + ".\n").orElse(""));
     }
 
     private void addBroker(int id, PeerConnections peers) {
@@ -155,13 +106,11 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     private NodeSlot<ServerNode> slot(NodeName name, int portBase, int id) {
-        return live.add(name, portBase == 0 ? 0 : portBase + id, NO_DISK, this::node);
+        return processes.add(name, portBase == 0 ? 0 : portBase + id, this::node);
     }
 
     private Ports ports(NodeName name, int advertised) {
-        PortReservation ofProcess = PortReservation.forProcess(name.value());
-        processPorts.add(ofProcess);
-        return new Ports(advertised, ofProcess.address().getPort());
+        return new Ports(advertised, processes.reservePort(name));
     }
 
     private void prepareProcesses() {
@@ -173,7 +122,17 @@ final class ServerProcesses implements AutoCloseable {
                         .toList();
         for (Server server : servers) {
             List<String> command = files.command(server, configs.of(server, voters), format);
-            processes.put(server.name(), new ServerProcess(children, server.name(), command));
+            processes.define(new NodeName(server.name()), command, ServerProcesses::askToStop);
+        }
+    }
+
+    /** {@link KafkaMain} stops its server when it reads a line. */
+    private static void askToStop(Process server) {
+        try {
+            server.getOutputStream().write('\n');
+            server.getOutputStream().flush();
+        } catch (IOException hasEnded) {
+            // The end of the process is what the caller waits for.
         }
     }
 
@@ -184,20 +143,12 @@ final class ServerProcesses implements AutoCloseable {
                 .orElseThrow();
         return new ServerNode(
                 host,
-                process(host.name()),
+                processes.process(host.name()),
                 server,
                 servers.stream().filter(other -> !other.equals(server)).toList(),
                 news,
                 new RelayedExchanges(host, new NodeObserver(host, List.of(ledger)), topics),
-                reason -> died(host.name(), reason));
-    }
-
-    private void died(NodeName name, String reason) {
-        live.journal().record(name.value(), "process-ended", reason);
-        NodeSlot<?> slot = live.slot(name.value());
-        if (slot.isRunning()) {
-            slot.kill();
-        }
+                reason -> processes.died(host.name(), reason));
     }
 
     private Path disk(String name) {
@@ -238,7 +189,7 @@ final class ServerProcesses implements AutoCloseable {
 
     /** {@return whether the process of a broker runs and accepts clients} */
     boolean isResponsive(int broker) {
-        return isReady(broker(broker));
+        return ProcessNodes.isReady(broker(broker));
     }
 
     /** {@return the files of a replica on this broker} */
@@ -260,12 +211,6 @@ final class ServerProcesses implements AutoCloseable {
     /** Ends all processes and nodes, and deletes all files. */
     @Override
     public void close() {
-        try {
-            processes.values().forEach(ServerProcess::kill);
-            children.close();
-        } finally {
-            processPorts.forEach(PortReservation::close);
-            live.close();
-        }
+        processes.close();
     }
 }

@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.fault.NodeFaults;
@@ -12,6 +11,7 @@ import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.EventReaction;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import java.util.List;
@@ -89,8 +89,10 @@ public class KafkaFaults extends FaultInjector implements Faults {
     }
 
     @Override
-    public FaultSchedule schedule(long seed) {
-        return KafkaFaultSchedule.of(new Nemesis.Target(nodes, engine, this), active, seed);
+    protected ChaosTarget newTarget() {
+        return engine.brokers().isEmpty()
+                ? new EnsembleTarget(nodes, engine, active, this)
+                : new BrokersTarget(nodes, engine, active, this);
     }
 
     @Override

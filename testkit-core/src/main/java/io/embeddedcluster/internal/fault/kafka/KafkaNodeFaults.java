@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.KafkaRequestFaults;
+import io.embeddedcluster.fault.MessageFaults;
 import io.embeddedcluster.fault.NodeFaults;
 import io.embeddedcluster.fault.ZooKeeperRequest;
 import io.embeddedcluster.fault.ZooKeeperRequestFaults;
@@ -34,6 +35,13 @@ final class KafkaNodeFaults extends NodeInjector implements NodeFaults {
         engine.require(KafkaCapability.ZOOKEEPER, "a fault on " + request + " requests of ZooKeeper clients");
         requireAll(engine.quorum(), "quorum node");
         return new ZooKeeperRequests(request, requests(request.name(), ZooKeeperRequests.operations(request)));
+    }
+
+    @Override
+    public MessageFaults watchEvents() {
+        engine.require(KafkaCapability.ZOOKEEPER, "a fault on watch events");
+        requireAll(engine.quorum(), "quorum node");
+        return messages();
     }
 
     private void requireAll(List<? extends NodeControl> kind, String what) {

@@ -15,6 +15,9 @@ public interface KafkaNodes {
     /** {@return the quorum nodes, sorted by node id; an empty list if the brokers use an external ensemble} */
     List<? extends ClusterNode> quorum();
 
+    /** Starts these nodes unless they run already, and returns when they take part in the cluster. */
+    void restart(List<? extends ClusterNode> absent);
+
     /** Waits for a condition. Fails with the same exceptions as the public methods that wait. */
     void await(String what, BooleanSupplier condition);
 

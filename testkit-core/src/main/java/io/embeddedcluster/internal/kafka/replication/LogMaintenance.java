@@ -1,13 +1,13 @@
 package io.embeddedcluster.internal.kafka.replication;
 
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.judge.promise.RecordsCompacted;
+import io.embeddedcluster.internal.judge.promise.RecordsDeleted;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.fetcher.FollowerFetchers;
 import io.embeddedcluster.internal.kafka.record.RecordFormatException;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
 import io.embeddedcluster.internal.observer.NodeObserver;
-import io.embeddedcluster.internal.promise.RecordsCompacted;
-import io.embeddedcluster.internal.promise.RecordsDeleted;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.Supplier;

@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.kafka.replication;
 
+import io.embeddedcluster.internal.judge.promise.RecordsDeleted;
 import io.embeddedcluster.internal.kafka.log.LogConfig;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.observer.NodeObserver;
-import io.embeddedcluster.internal.promise.RecordsDeleted;
 
 /**
  * Deletes the first records of partitions that this broker leads, for DeleteRecords. Followers delete them when the answer to their next

@@ -344,7 +344,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         if (rules == null) {
             pending.send(response);
         } else {
-            rules.onAnswer(atEdge()).carryOut(new ResponseVerdictActions(host(), this, pending, response));
+            new RequestPassage(host(), this, pending, () -> pending.send(response)).release(atEdge());
         }
     }
 

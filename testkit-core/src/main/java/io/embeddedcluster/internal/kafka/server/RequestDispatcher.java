@@ -289,7 +289,7 @@ public final class RequestDispatcher {
         if (rules == null) {
             request.serve();
         } else {
-            rules.onRequest(request.atEdge()).carryOut(new RequestVerdictActions(host, request, pending));
+            new RequestPassage(host, request, pending, request::serve).admit(request.atEdge());
         }
     }
 

@@ -12,7 +12,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.command.ReportFile;
-import io.embeddedcluster.internal.handle.KafkaHandle;
+import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,8 +105,7 @@ final class Demo {
     }
 
     private void writePage(Cluster cluster, String failure) {
-        page.ifPresent(
-                file -> progress("picture of the run: " + file.write("Demo", failure, new KafkaHandle(cluster))));
+        page.ifPresent(file -> progress("picture of the run: " + file.write("Demo", failure, World.of(cluster))));
     }
 
     private static TopicSpec topic(String name) {

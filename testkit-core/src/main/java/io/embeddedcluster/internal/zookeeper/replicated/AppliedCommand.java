@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.zookeeper.replicated;
 
-import io.embeddedcluster.internal.promise.EntryApplied;
+import io.embeddedcluster.internal.judge.promise.EntryApplied;
 import io.embeddedcluster.internal.zookeeper.handler.WriteResult;
 
 /**

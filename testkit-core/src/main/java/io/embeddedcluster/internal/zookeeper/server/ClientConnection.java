@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.zookeeper.server;
 
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.passage.Outbox;
 import io.embeddedcluster.internal.zookeeper.config.QuorumConfig;
 import io.embeddedcluster.internal.zookeeper.gate.ClientGate;
 import io.embeddedcluster.internal.zookeeper.handler.Acls;
@@ -49,6 +49,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
     private final ClientProtocol protocol;
     private final FrameDecoder decoder;
     private final RequestQueue requests;
+    private final Outbox outbox;
     private final ClientLogin login;
     private final ConnectionCounters counters;
     private final ConnectionObserver observer;
@@ -67,6 +68,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         this.protocol = protocol;
         this.decoder = new FrameDecoder(HeapShare.limit(config.frameLimitBytes()));
         this.requests = protocol.queueOf(this);
+        this.outbox = new Outbox(host, gate::send, this::reset);
         this.login = new ClientLogin(config, host.journal(), connections.statistics(), gate.peer());
         this.counters = new ConnectionCounters(connections.statistics());
         this.observer = gate.isInternal() ? ConnectionObserver.NONE : protocol.newObserver();
@@ -205,24 +207,19 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
 
     /** {@return a request of this client, as the rules of the edge get it} */
     EdgeRequest edgeRequest(OpCode op, String path) {
+        return edgeRequest(op.name(), path);
+    }
+
+    private EdgeRequest edgeRequest(String api, String path) {
         SortedSet<RequestSubject> subjects = new TreeSet<>();
         if (!path.isEmpty()) {
             subjects.add(new RequestSubject("znode", path));
         }
-        return new EdgeRequest(op.name(), peer(), "", session(), subjects, isInternal());
+        return new EdgeRequest(api, peer(), "", session(), subjects, isInternal());
     }
 
-    /** Runs a task after that time, unless the connection is closed by then. */
-    void runAfter(Duration time, Runnable task) {
-        host.timers().schedule(time, () -> goOn(task));
-    }
-
-    /** Runs a task when the rule that holds the request is removed, unless the connection is closed by then. */
-    void runWhenReleased(HeldRequests until, Runnable task) {
-        until.hold(() -> host.execute(() -> goOn(task)));
-    }
-
-    private void goOn(Runnable task) {
+    /** Runs a task that a rule of the edge has held back, unless the connection is closed by now. */
+    void unlessClosed(Runnable task) {
         if (!isClosed()) {
             guarded(task);
         }
@@ -247,13 +244,14 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
             JuteWriter out = new JuteWriter();
             new ReplyHeader(ReplyHeader.NOTIFICATION_XID, event.zxid(), 0).write(out);
             event.write(out);
-            requests.event(out.toFrame());
+            requests.event(() -> notify(out.toFrame(), event.path()));
         }
     }
 
-    void notify(ByteBuffer frame) {
+    private void notify(ByteBuffer frame, String path) {
         counters.notified(frame.remaining());
-        send(frame);
+        counters.sent();
+        outbox.sendMessage(frame, () -> edgeRequest(EdgeRequest.MESSAGE, path));
     }
 
     /** Sends a reply without a body. */
@@ -285,7 +283,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
 
     void send(ByteBuffer frame) {
         counters.sent();
-        gate.send(frame);
+        outbox.send(frame);
     }
 
     // ---- for the handshake and for the server
@@ -334,7 +332,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         if (reason != null) {
             host.journal().record("client-closed", describe() + " reason=" + reason);
         }
-        gate.close();
+        outbox.inOrder(gate::close);
         end();
     }
 

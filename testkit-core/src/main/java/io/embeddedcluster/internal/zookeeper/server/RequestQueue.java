@@ -1,13 +1,10 @@
 package io.embeddedcluster.internal.zookeeper.server;
 
-import io.embeddedcluster.internal.edge.AnswerVerdict;
-import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.zookeeper.wire.OpCode;
 import io.embeddedcluster.internal.zookeeper.wire.ZkErrorCode;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;
@@ -29,7 +26,7 @@ final class RequestQueue {
     private final ClientConnection client;
     private final Deque<PendingReply> served = new ArrayDeque<>();
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private final Deque<ByteBuffer> delayedEvents = new ArrayDeque<>();
+    private final Deque<Runnable> delayedEvents = new ArrayDeque<>();
     private boolean requestWithheld;
     private boolean answerWithheld;
     private boolean answerLate;
@@ -63,19 +60,8 @@ final class RequestQueue {
         requestWithheld = true;
     }
 
-    /** Serves a request after that time, and then the requests that came after it. */
-    void serveAfter(Duration time, Runnable request) {
-        holdBack();
-        client.runAfter(time, () -> goOn(request));
-    }
-
-    /** Serves a request when the rule that holds it is removed, and then the requests that came after it. */
-    void serveWhenReleased(HeldRequests until, Runnable request) {
-        holdBack();
-        client.runWhenReleased(until, () -> goOn(request));
-    }
-
-    private void goOn(Runnable request) {
+    /** Serves a request that was held back, and then the requests that came after it. */
+    void goOn(Runnable request) {
         requestWithheld = false;
         request.run();
         while (!requestWithheld && !client.isClosed() && !waiting.isEmpty()) {
@@ -114,8 +100,7 @@ final class RequestQueue {
             if (rules == null) {
                 send(frame, zxid);
             } else {
-                rules.onAnswer(client.edgeRequest(first.op(), first.path()))
-                        .carryOut(new ReadyAnswer(first, frame, zxid));
+                new ReadyAnswer(first, frame, zxid).release(client.edgeRequest(first.op(), first.path()));
             }
         }
         client.limitRequests();
@@ -131,67 +116,53 @@ final class RequestQueue {
     }
 
     /** Sends a watch event, after a delayed reply if there is one. */
-    void event(ByteBuffer frame) {
+    void event(Runnable sending) {
         if (answerLate) {
-            delayedEvents.add(frame);
+            delayedEvents.add(sending);
         } else {
-            client.notify(frame);
+            sending.run();
         }
     }
 
-    /** Carries out the verdict on the next reply. */
-    private final class ReadyAnswer implements AnswerVerdict.Actions {
+    /** The next reply at the edge. */
+    private final class ReadyAnswer extends ClientPassage {
 
         private final PendingReply pending;
         private final ByteBuffer frame;
         private final long zxid;
 
         ReadyAnswer(PendingReply pending, ByteBuffer frame, long zxid) {
+            super(host, RequestQueue.this.client);
             this.pending = pending;
             this.frame = frame;
             this.zxid = zxid;
         }
 
         @Override
-        public void pass() {
+        protected void pass() {
             send(frame, zxid);
         }
 
         @Override
-        public void delay(Duration time) {
+        protected void stop(boolean isForEver) {
             answerWithheld = true;
-            answerLate = true;
-            client.runAfter(time, this::goOn);
+            answerLate = !isForEver;
         }
 
-        private void goOn() {
+        @Override
+        void resume() {
             answerWithheld = false;
             answerLate = false;
-            send(frame, zxid);
+            pass();
             while (!client.isClosed() && !delayedEvents.isEmpty()) {
-                client.notify(delayedEvents.removeFirst());
+                delayedEvents.removeFirst().run();
             }
             answer();
         }
 
         @Override
-        public void drop() {
-            answerWithheld = true;
-        }
-
-        @Override
-        public void answerWithError(String name) {
+        protected void refuse(String name) {
             send(pending.error(zxid, ZkErrorCode.valueOf(name)), zxid);
-        }
-
-        @Override
-        public void reset() {
-            client.reset();
-        }
-
-        @Override
-        public void close(String reason) {
-            client.close(reason);
         }
     }
 }

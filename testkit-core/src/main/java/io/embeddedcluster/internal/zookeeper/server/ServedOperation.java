@@ -1,10 +1,7 @@
 package io.embeddedcluster.internal.zookeeper.server;
 
-import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.InstalledRules;
-import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.zookeeper.handler.AuthId;
 import io.embeddedcluster.internal.zookeeper.handler.ReadContext;
 import io.embeddedcluster.internal.zookeeper.handler.Reply;
@@ -19,7 +16,6 @@ import io.embeddedcluster.internal.zookeeper.wire.PathRequest;
 import io.embeddedcluster.internal.zookeeper.wire.ReconfigRequest;
 import io.embeddedcluster.internal.zookeeper.wire.ZkErrorCode;
 import io.embeddedcluster.internal.zookeeper.wire.ZkRequest;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +36,7 @@ import java.util.function.Supplier;
  * <p>If a rule delays or drops an operation, the later operations of the same client wait too. The session does not expire
  * meanwhile, because the server still receives the client's requests.
  */
-final class ServedOperation implements RequestVerdict.Actions {
+final class ServedOperation extends ClientPassage {
 
     /** The operations whose requests begin with the path of a znode. */
     private static final Set<OpCode> WITH_PATH = EnumSet.of(
@@ -62,7 +58,7 @@ final class ServedOperation implements RequestVerdict.Actions {
             OpCode.REMOVE_WATCHES);
 
     private final ServerContext server;
-    private final ClientConnection client;
+
     private final long session;
     private final int xid;
     private final OpCode op;
@@ -71,8 +67,9 @@ final class ServedOperation implements RequestVerdict.Actions {
     private boolean twice;
 
     ServedOperation(ServerContext server, ClientConnection client, long session, int xid, OpCode op, JuteReader body) {
+        super(server.host(), client);
         this.server = server;
-        this.client = client;
+
         this.session = session;
         this.xid = xid;
         this.op = op;
@@ -85,7 +82,7 @@ final class ServedOperation implements RequestVerdict.Actions {
         if (rules == null) {
             pass();
         } else {
-            rules.onRequest(edgeRequest()).carryOut(this);
+            admit(edgeRequest());
         }
     }
 
@@ -105,7 +102,7 @@ final class ServedOperation implements RequestVerdict.Actions {
     // ---- verdicts of the rules
 
     @Override
-    public void pass() {
+    protected void pass() {
         if (ClientLogin.isLogin(op)) {
             logIn();
         } else if (server.service().isReadOnly() && !server.handlers().isRead(op)) {
@@ -116,44 +113,29 @@ final class ServedOperation implements RequestVerdict.Actions {
     }
 
     @Override
-    public void delay(Duration time) {
-        client.requests().serveAfter(time, this::pass);
-    }
-
-    @Override
-    public void hold(HeldRequests until) {
-        client.requests().serveWhenReleased(until, this::pass);
-    }
-
-    @Override
-    public void drop() {
+    protected void stop(boolean isForEver) {
         client.requests().holdBack();
     }
 
     @Override
-    public void deliverTwice() {
+    void resume() {
+        client.requests().goOn(this::pass);
+    }
+
+    @Override
+    protected void passTwice() {
         twice = true;
         pass();
     }
 
     @Override
-    public void answerWithError(String name) {
+    protected void refuse(String name) {
         ZkErrorCode error = ZkErrorCode.valueOf(name);
         if (ClientLogin.isLogin(op)) {
             client.sendHeader(xid, 0, error);
         } else {
             client.requests().add(PendingReply.fromTree(xid, op, startedMillis(), () -> Reply.failed(error)));
         }
-    }
-
-    @Override
-    public void reset() {
-        client.reset();
-    }
-
-    @Override
-    public void close(String reason) {
-        client.close(reason);
     }
 
     // ---- reads and writes
@@ -166,7 +148,7 @@ final class ServedOperation implements RequestVerdict.Actions {
                 write(command());
             }
         } catch (JuteFormatException malformed) {
-            refuse(malformed);
+            refuseMalformed(malformed);
         }
     }
 
@@ -224,7 +206,7 @@ final class ServedOperation implements RequestVerdict.Actions {
     }
 
     /** Answers a request with a malformed body. As in ZooKeeper, a malformed multi still takes a zxid. */
-    private void refuse(JuteFormatException malformed) {
+    private void refuseMalformed(JuteFormatException malformed) {
         server.host()
                 .journal()
                 .record("malformed-request", client.describe() + " " + op + ": " + malformed.getMessage());
@@ -277,47 +259,38 @@ final class ServedOperation implements RequestVerdict.Actions {
         if (rules == null) {
             client.sendLoginAnswer(answer);
         } else {
-            rules.onAnswer(edgeRequest()).carryOut(new ReadyLoginAnswer(answer));
+            new ReadyLoginAnswer(answer).release(edgeRequest());
         }
     }
 
-    /** Carries out the verdict on the reply to a login. */
-    private final class ReadyLoginAnswer implements AnswerVerdict.Actions {
+    /** The reply to a login at the edge. */
+    private final class ReadyLoginAnswer extends ClientPassage {
 
         private final LoginAnswer answer;
 
         ReadyLoginAnswer(LoginAnswer answer) {
+            super(server.host(), ServedOperation.this.client);
             this.answer = answer;
         }
 
         @Override
-        public void pass() {
+        protected void pass() {
             client.sendLoginAnswer(answer);
         }
 
         @Override
-        public void delay(Duration time) {
-            client.requests().serveAfter(time, this::pass);
-        }
-
-        @Override
-        public void drop() {
+        protected void stop(boolean isForEver) {
             client.requests().holdBack();
         }
 
         @Override
-        public void answerWithError(String name) {
+        void resume() {
+            client.requests().goOn(this::pass);
+        }
+
+        @Override
+        protected void refuse(String name) {
             client.sendHeader(xid, 0, ZkErrorCode.valueOf(name));
-        }
-
-        @Override
-        public void reset() {
-            client.reset();
-        }
-
-        @Override
-        public void close(String reason) {
-            client.close(reason);
         }
     }
 }

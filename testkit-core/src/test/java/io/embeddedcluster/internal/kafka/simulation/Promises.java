@@ -1,6 +1,11 @@
 package io.embeddedcluster.internal.kafka.simulation;
 
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.judge.promise.EntryApplied;
+import io.embeddedcluster.internal.judge.promise.PromiseObserver;
+import io.embeddedcluster.internal.judge.promise.RecordsAcknowledged;
+import io.embeddedcluster.internal.judge.promise.RecordsCompacted;
+import io.embeddedcluster.internal.judge.promise.RecordsDeleted;
 import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
@@ -8,11 +13,6 @@ import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.replication.ReplicaStatus;
-import io.embeddedcluster.internal.promise.EntryApplied;
-import io.embeddedcluster.internal.promise.PromiseObserver;
-import io.embeddedcluster.internal.promise.RecordsAcknowledged;
-import io.embeddedcluster.internal.promise.RecordsCompacted;
-import io.embeddedcluster.internal.promise.RecordsDeleted;
 import io.embeddedcluster.internal.zookeeper.replicated.AppliedCommand;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

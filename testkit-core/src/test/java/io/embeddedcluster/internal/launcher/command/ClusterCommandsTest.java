@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
+import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import io.embeddedcluster.internal.command.Answer;
 import io.embeddedcluster.internal.command.CommandLoop;
@@ -44,7 +45,7 @@ class ClusterCommandsTest {
                 .quorum(3)
                 .topic(TopicSpec.of("orders", 1, 2))
                 .start();
-        commands = new CommandLoop(ClusterCommands.of(cluster));
+        commands = new CommandLoop(AllCommands.of(cluster));
     }
 
     @AfterAll

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.launcher.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
@@ -17,8 +18,7 @@ class CommandLoopTest {
 
     private static List<String> answers(Cluster cluster, String input) throws Exception {
         StringWriter out = new StringWriter();
-        new CommandLoop(ClusterCommands.of(cluster))
-                .run(new BufferedReader(new StringReader(input)), new PrintWriter(out));
+        new CommandLoop(AllCommands.of(cluster)).run(new BufferedReader(new StringReader(input)), new PrintWriter(out));
         return out.toString().lines().toList();
     }
 

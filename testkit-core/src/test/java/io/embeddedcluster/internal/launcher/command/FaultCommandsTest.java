@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.launcher.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
 import java.util.Properties;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -24,7 +25,7 @@ class FaultCommandsTest {
     @BeforeAll
     static void start() {
         cluster = Cluster.builder().brokers(2).quorum(1).topic("orders", 1).start();
-        commands = new CommandLoop(ClusterCommands.of(cluster));
+        commands = new CommandLoop(AllCommands.of(cluster));
     }
 
     @AfterAll

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.launcher.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.Answer;
 import io.embeddedcluster.internal.command.CommandLoop;
 import java.io.File;
@@ -124,6 +125,13 @@ class RefusedCommandsTest {
             answer quorum-1 create 7            => error: 7 (expected: one of system-error
             faults broker-1                     => faults broker-1 (expected: faults)
             heal broker-1                       => heal broker-1 (expected: heal)
+            effect shipped                      => effect shipped (expected: effect <list> <name>)
+            effects                             => effects (expected: effects <list>)
+            check-effects shipped twice orders  => shipped twice orders (expected: check-effects <list> once|
+            check-effects a in-order effects=b  => a in-order effects=b (expected: check-effects <list> once|
+            findings all                        => findings all (expected: findings)
+            link db                             => link db (expected: link <name> <host:port>)
+            link DB 127.0.0.1:1                 => link: "DB" (expected: a word in lower case
             storm                               => storm (expected: storm <seed> <time>)
             storm seven 1s                      => seed: seven (expected: -9223372036854775808 to 9223372036854775807)
             storm 7 0s                          => time: 0s (expected: 1ms to 365d
@@ -139,7 +147,7 @@ class RefusedCommandsTest {
     @BeforeAll
     static void start() {
         cluster = Cluster.builder().brokers(2).quorum(1).topic("orders", 1).start();
-        commands = new CommandLoop(ClusterCommands.of(cluster));
+        commands = new CommandLoop(AllCommands.of(cluster));
     }
 
     @AfterAll

@@ -1,11 +1,9 @@
 package io.embeddedcluster.redis.internal.check;
 
-import io.embeddedcluster.redis.LostWrite;
-
 /**
  * A lost write.
  *
  * @param isBrokenPromise whether Redis keeps such a write
  * @param millis cluster time of the write, or of the event that has lost it if this came later
  */
-record Loss(LostWrite write, boolean isBrokenPromise, long millis) {}
+record Loss(LossStory write, boolean isBrokenPromise, long millis) {}

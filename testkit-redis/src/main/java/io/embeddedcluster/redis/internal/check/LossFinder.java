@@ -2,8 +2,6 @@ package io.embeddedcluster.redis.internal.check;
 
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.redis.LossCause;
-import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.history.AcknowledgedWrite;
 import io.embeddedcluster.redis.internal.history.Branch;
 import io.embeddedcluster.redis.internal.history.Branch.Beginning;
@@ -98,7 +96,7 @@ final class LossFinder {
             return Optional.of(loss(
                     node,
                     write,
-                    LossCause.NOT_REPLICATED,
+                    LossKind.NOT_REPLICATED,
                     "; the present master " + owner.node() + " has never had this write",
                     false));
         }
@@ -113,7 +111,7 @@ final class LossFinder {
 
     private static Loss moved(NodeName node, AcknowledgedWrite write, Bytes key, String fate) {
         String subject = key.equals(write.keys().first()) ? "; the key" : "; its key " + key.text();
-        return loss(node, write, LossCause.SLOT_MOVED, subject + fate, false);
+        return loss(node, write, LossKind.SLOT_MOVED, subject + fate, false);
     }
 
     /** {@return the masters that can have a key; the most probable master is the first} */
@@ -142,7 +140,7 @@ final class LossFinder {
             case PROMOTION -> explainPromotion(node, write, event);
             case START, RESTART -> explainStart(node, write, event);
             case NEW_ID ->
-                loss(node, write, LossCause.NOT_REPLICATED, "; " + event.node() + " went on without this write", false);
+                loss(node, write, LossKind.NOT_REPLICATED, "; " + event.node() + " went on without this write", false);
         };
         return new Loss(loss.write(), loss.isBrokenPromise(), Math.max(loss.millis(), event.millis()));
     }
@@ -153,16 +151,16 @@ final class LossFinder {
                 write.position().branch().beginning().id(), promotion.node().value());
         if (write.offset() > 0 && confirmed >= write.offset()) {
             String problem = ", and WAIT had confirmed that " + promotion.node() + " has it; " + successor;
-            return loss(node, write, LossCause.NOT_REPLICATED, problem, true);
+            return loss(node, write, LossKind.NOT_REPLICATED, problem, true);
         }
         if (write.millis() >= promotion.millis()) {
             long late = write.millis() - promotion.millis();
-            return loss(node, write, LossCause.REPLACED, ", " + late + " ms after " + successor, false);
+            return loss(node, write, LossKind.REPLACED, ", " + late + " ms after " + successor, false);
         }
         if (write.position().branch().lastSeenMillis() >= promotion.millis()) {
-            return loss(node, write, LossCause.CUT_OFF, " while it was cut off; " + successor, false);
+            return loss(node, write, LossKind.CUT_OFF, " while it was cut off; " + successor, false);
         }
-        return loss(node, write, LossCause.NOT_REPLICATED, "; " + successor + ", without this write", false);
+        return loss(node, write, LossKind.NOT_REPLICATED, "; " + successor + ", without this write", false);
     }
 
     private Loss explainStart(NodeName node, AcknowledgedWrite write, Beginning start) {
@@ -173,15 +171,15 @@ final class LossFinder {
         return loss(
                 node,
                 write,
-                hadFile ? LossCause.NOT_ON_DISK : LossCause.STARTED_EMPTY,
+                hadFile ? LossKind.NOT_ON_DISK : LossKind.STARTED_EMPTY,
                 isBroken ? event + ", although appendfsync was always" : event,
                 isBroken);
     }
 
     private static Loss loss(
-            NodeName node, AcknowledgedWrite write, LossCause cause, String reason, boolean isBrokenPromise) {
+            NodeName node, AcknowledgedWrite write, LossKind cause, String reason, boolean isBrokenPromise) {
         return new Loss(
-                new LostWrite(
+                new LossStory(
                         node.value(),
                         write.command().toUpperCase(Locale.ROOT),
                         write.keys().first().text(),

@@ -4,7 +4,6 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.history.AcknowledgedWrite;
 import io.embeddedcluster.redis.internal.history.NodeWrites;
 import io.embeddedcluster.redis.internal.history.Position;
@@ -52,7 +51,7 @@ public final class RedisChecker {
      *
      * @throws EngineException if no running master has the slot of a write
      */
-    public List<LostWrite> lostWrites() {
+    public List<LossStory> lostWrites() {
         return losses(remembered(), servers.views()).stream().map(Loss::write).toList();
     }
 

@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.check;
 
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.redis.LostWrite;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -27,7 +26,7 @@ public interface Servers {
     List<Throwable> defects();
 
     /** Writes a lost write into the journal. */
-    void record(LostWrite write);
+    void record(LossStory write);
 
     /** {@return whether a condition became true within a short time, in which replicas can catch up} */
     boolean await(String what, BooleanSupplier condition);

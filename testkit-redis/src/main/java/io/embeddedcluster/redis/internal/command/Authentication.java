@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 
 /** Checks the password of the server, its setting {@code requirepass}. There is one user, {@code default}. */
 public final class Authentication {
@@ -29,7 +30,7 @@ public final class Authentication {
     }
 
     /** The client gives a password without the name of a user. */
-    void check(ClientState client, Bytes password) {
+    public void check(ClientState client, Bytes password) {
         if (!hasPassword()) {
             throw new CommandException(
                     "ERR AUTH <password> called without any password configured for the default user."
@@ -38,7 +39,7 @@ public final class Authentication {
         check(client, Bytes.of("default"), password);
     }
 
-    void check(ClientState client, Bytes user, Bytes password) {
+    public void check(ClientState client, Bytes user, Bytes password) {
         if (!user.equals(Bytes.of("default"))
                 || (hasPassword() && !password.equals(Bytes.of(settings.text(PASSWORD))))) {
             throw new CommandException("WRONGPASS invalid username-password pair or user is disabled.");

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.command;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.time.Duration;
@@ -286,5 +287,11 @@ public final class Call {
                 return Optional.of(refusal.reply());
             }
         }
+    }
+
+    /** {@return the error for a subcommand with more arguments than it knows} */
+    public CommandException wrongForm() {
+        return new CommandException("ERR unknown subcommand or wrong number of arguments for '" + argument(1)
+                + "'. Try " + argument(0).text().toUpperCase(Locale.ROOT) + " HELP.");
     }
 }

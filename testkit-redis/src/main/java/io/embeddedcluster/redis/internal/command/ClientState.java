@@ -88,20 +88,20 @@ public final class ClientState {
     }
 
     /** {@return the name of the client's library, or an empty text} */
-    String libraryName() {
+    public String libraryName() {
         return libraryName;
     }
 
-    void setLibraryName(String name) {
+    public void setLibraryName(String name) {
         libraryName = name;
     }
 
     /** {@return the version of the client's library, or an empty text} */
-    String libraryVersion() {
+    public String libraryVersion() {
         return libraryVersion;
     }
 
-    void setLibraryVersion(String version) {
+    public void setLibraryVersion(String version) {
         libraryVersion = version;
     }
 
@@ -115,7 +115,7 @@ public final class ClientState {
     }
 
     /** Begins anew, as a connection that has just been opened. Its library stays known. */
-    void reset() {
+    public void reset() {
         protocolVersion = 2;
         database = 0;
         name = "";
@@ -126,7 +126,7 @@ public final class ClientState {
         transaction = null;
     }
 
-    void setReplies(Replies wanted) {
+    public void setReplies(Replies wanted) {
         replies = wanted;
     }
 
@@ -147,15 +147,15 @@ public final class ClientState {
         lastCommandMillis = nowMillis;
     }
 
-    String lastCommand() {
+    public String lastCommand() {
         return lastCommand;
     }
 
-    long lastCommandMillis() {
+    public long lastCommandMillis() {
         return lastCommandMillis;
     }
 
-    long connectedMillis() {
+    public long connectedMillis() {
         return connectedMillis;
     }
 
@@ -203,11 +203,11 @@ public final class ClientState {
         return Optional.ofNullable(transaction);
     }
 
-    void begin(Transaction begun) {
+    public void begin(Transaction begun) {
         transaction = begun;
     }
 
-    void endTransaction() {
+    public void endTransaction() {
         transaction = null;
     }
 
@@ -234,12 +234,12 @@ public final class ClientState {
         return isTouching;
     }
 
-    void setTouching(boolean isTouching) {
+    public void setTouching(boolean isTouching) {
         this.isTouching = isTouching;
     }
 
     /** Which replies the client wants. */
-    enum Replies {
+    public enum Replies {
         ON,
         OFF,
         SKIP_THIS,

@@ -32,7 +32,7 @@ public final class Clients {
         return byId.size();
     }
 
-    Optional<ClientState> find(long id) {
+    public Optional<ClientState> find(long id) {
         return Optional.ofNullable(byId.get(id));
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.command;
 
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 
 /** The code of one command. */

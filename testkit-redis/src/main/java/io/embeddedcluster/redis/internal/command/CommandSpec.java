@@ -58,7 +58,7 @@ public record CommandSpec(String name, int arity, Set<String> flags, int firstKe
     }
 
     /** {@return the keys of a request at the fixed places} */
-    List<Bytes> keys(List<Bytes> request) {
+    public List<Bytes> keys(List<Bytes> request) {
         List<Bytes> keys = new ArrayList<>();
         if (firstKey > 0) {
             int last = lastKey < 0 ? request.size() + lastKey : lastKey;
@@ -70,7 +70,7 @@ public record CommandSpec(String name, int arity, Set<String> flags, int firstKe
     }
 
     /** {@return the keys of a request that also says how many keys follow the argument at this index} */
-    List<Bytes> keys(List<Bytes> request, int countIndex) {
+    public List<Bytes> keys(List<Bytes> request, int countIndex) {
         List<Bytes> keys = keys(request);
         List<Bytes> others = request.subList(Math.min(countIndex, request.size()), request.size());
         long count = others.isEmpty() ? 0 : Numbers.whole(others.get(0)).orElse(0);

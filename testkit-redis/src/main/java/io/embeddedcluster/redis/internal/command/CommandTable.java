@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;

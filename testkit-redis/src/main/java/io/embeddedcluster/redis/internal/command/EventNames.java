@@ -1,7 +1,7 @@
 package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class EventNames {
 
     private static final Set<String> LIST_MOVES = Set.of("blmove", "brpoplpush", "lmove", "rpoplpush");
 
-    private static final Map<String, String> OTHER_NAMES = new HashMap<>();
+    private static final Map<String, String> OTHER_NAMES = new LinkedHashMap<>();
 
     static {
         name("set", "bitop", "getset", "mset", "msetnx", "psetex", "set", "setex", "setnx");

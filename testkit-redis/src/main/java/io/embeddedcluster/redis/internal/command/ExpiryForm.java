@@ -1,10 +1,11 @@
 package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.Optional;
 
 /** How a request says when a key expires. The constants have the names of the options of {@code SET} and {@code GETEX}. */
-enum ExpiryForm {
+public enum ExpiryForm {
     /** Seconds from now. */
     EX(1000, true),
     /** Milliseconds from now. */
@@ -23,7 +24,7 @@ enum ExpiryForm {
     }
 
     /** {@return the form that an option has; empty if it is another option} */
-    static Optional<ExpiryForm> of(Bytes option) {
+    public static Optional<ExpiryForm> of(Bytes option) {
         for (ExpiryForm form : values()) {
             if (option.isWord(form.name())) {
                 return Optional.of(form);
@@ -37,7 +38,7 @@ enum ExpiryForm {
      *
      * @throws CommandException if the argument is no such time
      */
-    long positiveMillis(Call call, int index) {
+    public long positiveMillis(Call call, int index) {
         long number = call.whole(index);
         long millis = number > 0 ? millis(call, number) : 0;
         if (millis <= 0) {
@@ -51,7 +52,7 @@ enum ExpiryForm {
      *
      * @throws CommandException if the argument is not a number, or too large
      */
-    long millis(Call call, int index) {
+    public long millis(Call call, int index) {
         return millis(call, call.whole(index));
     }
 

@@ -28,7 +28,7 @@ public final class Information {
      *
      * @param wanted the titles in lower case; empty for all sections
      */
-    String text(Set<String> wanted) {
+    public String text(Set<String> wanted) {
         StringBuilder text = new StringBuilder();
         sections.forEach((title, fields) -> {
             if (wanted.isEmpty()

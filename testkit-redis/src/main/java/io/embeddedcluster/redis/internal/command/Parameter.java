@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** A parameter of a server's configuration. */
-record Parameter(String name, Kind kind) {
+public record Parameter(String name, Kind kind) {
 
     private static final Set<String> IMMUTABLE = Set.of("cluster-enabled", "databases", "replicaof");
 
@@ -32,12 +32,12 @@ record Parameter(String name, Kind kind) {
             1L << 30);
 
     /** {@return whether only the start of a server can set the parameter} */
-    boolean isImmutable() {
+    public boolean isImmutable() {
         return IMMUTABLE.contains(name);
     }
 
     /** {@return why the parameter does not take this value; empty if it does} */
-    String problemOf(String value) {
+    public String problemOf(String value) {
         return kind.problemOf(value);
     }
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.command;
 import io.embeddedcluster.redis.internal.data.Glob;
 import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.math.BigInteger;
 import java.util.List;
@@ -71,11 +72,11 @@ public record ScanOptions(long count, Predicate<Bytes> pattern, Optional<Bytes> 
     }
 
     /** {@return a test for keys and elements. In contrast to {@link Glob}, a star also matches an empty text} */
-    static Predicate<Bytes> pattern(Bytes pattern) {
+    public static Predicate<Bytes> pattern(Bytes pattern) {
         return pattern.equals(ALL) ? element -> true : new Glob(pattern)::matches;
     }
 
-    boolean hasType(Value value) {
+    public boolean hasType(Value value) {
         return type.isEmpty() || type.get().isWord(value.typeName());
     }
 

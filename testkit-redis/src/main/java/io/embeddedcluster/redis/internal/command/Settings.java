@@ -82,22 +82,22 @@ public final class Settings {
     }
 
     /** {@return the parameter with this name, which can be its older name} */
-    Optional<Parameter> find(String name) {
+    public Optional<Parameter> find(String name) {
         return Optional.ofNullable(parameters.get(name.toLowerCase(Locale.ROOT)
                 .replace("slave", "replica")
                 .replace("lua-time-limit", "busy-reply-threshold")));
     }
 
-    Collection<Parameter> all() {
+    public Collection<Parameter> all() {
         return parameters.values();
     }
 
     /** Changes a parameter. The caller has checked the value. */
-    void set(Parameter parameter, String value) {
+    public void set(Parameter parameter, String value) {
         values.put(parameter.name(), parameter.normal(value));
     }
 
-    void tellListeners() {
+    public void tellListeners() {
         listeners.forEach(Runnable::run);
     }
 

@@ -5,7 +5,6 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +22,7 @@ public final class Subscriptions {
     public Subscriptions() {
         for (Kind kind : Kind.values()) {
             clients.put(kind, new LinkedHashMap<>());
-            channels.put(kind, new HashMap<>());
+            channels.put(kind, new LinkedHashMap<>());
         }
     }
 
@@ -35,12 +34,12 @@ public final class Subscriptions {
         return channels.getOrDefault(kind, Map.of());
     }
 
-    void add(Kind kind, ClientState client, Bytes channel) {
+    public void add(Kind kind, ClientState client, Bytes channel) {
         clients(kind).computeIfAbsent(channel, added -> new LinkedHashSet<>()).add(client);
         channels(kind).computeIfAbsent(client, added -> new LinkedHashSet<>()).add(channel);
     }
 
-    void remove(Kind kind, ClientState client, Bytes channel) {
+    public void remove(Kind kind, ClientState client, Bytes channel) {
         Set<ClientState> ofChannel = clients(kind).getOrDefault(channel, new LinkedHashSet<>());
         ofChannel.remove(client);
         if (ofChannel.isEmpty()) {
@@ -75,11 +74,11 @@ public final class Subscriptions {
     }
 
     /** {@return the channels or patterns of a client, in the order in which it has subscribed} */
-    List<Bytes> ofClient(Kind kind, ClientState client) {
+    public List<Bytes> ofClient(Kind kind, ClientState client) {
         return List.copyOf(channels(kind).getOrDefault(client, Set.of()));
     }
 
-    int count(Kind kind, ClientState client) {
+    public int count(Kind kind, ClientState client) {
         return channels(kind).getOrDefault(client, Set.of()).size();
     }
 
@@ -89,11 +88,11 @@ public final class Subscriptions {
     }
 
     /** {@return the channels or patterns that have subscribers} */
-    Set<Bytes> all(Kind kind) {
+    public Set<Bytes> all(Kind kind) {
         return Collections.unmodifiableSet(clients(kind).keySet());
     }
 
-    int countClients(Kind kind, Bytes channel) {
+    public int countClients(Kind kind, Bytes channel) {
         return clients(kind).getOrDefault(channel, Set.of()).size();
     }
 
@@ -131,13 +130,13 @@ public final class Subscriptions {
     }
 
     /** What a client can subscribe to. */
-    enum Kind {
+    public enum Kind {
         CHANNEL("", "message"),
         PATTERN("p", "pmessage"),
         SHARDED("s", "smessage");
 
         /** Of the commands, as in {@code psubscribe}. */
-        final String prefix;
+        public final String prefix;
 
         final String message;
 

@@ -3,8 +3,6 @@ package io.embeddedcluster.redis.internal.command;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,11 +27,11 @@ public final class Tracking {
     private final Executor afterRequests;
     private final Map<ClientState, TrackingMode> modes = new LinkedHashMap<>();
     /** The clients whose next command or transaction is an exception from their mode. */
-    private final Set<ClientState> withException = new HashSet<>();
+    private final Set<ClientState> withException = new LinkedHashSet<>();
     /** The clients whose messages cannot arrive, because the client that should get them has left. */
-    private final Set<ClientState> withoutTarget = new HashSet<>();
+    private final Set<ClientState> withoutTarget = new LinkedHashSet<>();
     /** The clients that can have each key in their caches. */
-    private final Map<Bytes, Set<ClientState>> readers = new HashMap<>();
+    private final Map<Bytes, Set<ClientState>> readers = new LinkedHashMap<>();
     /** The keys that the present command has changed. */
     private final Set<Bytes> changed = new LinkedHashSet<>();
     /** The keys for the next broadcast, and the client that has changed each of them first. */
@@ -46,11 +44,11 @@ public final class Tracking {
         this.afterRequests = afterRequests;
     }
 
-    Optional<TrackingMode> mode(ClientState client) {
+    public Optional<TrackingMode> mode(ClientState client) {
         return Optional.ofNullable(modes.get(client));
     }
 
-    void begin(ClientState client, TrackingMode mode) {
+    public void begin(ClientState client, TrackingMode mode) {
         modes.put(client, mode);
         withoutTarget.remove(client);
     }
@@ -64,15 +62,15 @@ public final class Tracking {
         }
     }
 
-    boolean hasException(ClientState client) {
+    public boolean hasException(ClientState client) {
         return withException.contains(client);
     }
 
-    boolean isWithoutTarget(ClientState client) {
+    public boolean isWithoutTarget(ClientState client) {
         return withoutTarget.contains(client);
     }
 
-    void addException(ClientState client) {
+    public void addException(ClientState client) {
         withException.add(client);
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -20,11 +21,11 @@ import java.util.TreeSet;
  * @param ignoresOwn whether the client wants no messages about its own changes
  * @param prefixes of the keys for {@code isBroadcast}
  */
-record TrackingMode(
+public record TrackingMode(
         long target, boolean isBroadcast, boolean isOptIn, boolean isOptOut, boolean ignoresOwn, List<Bytes> prefixes) {
 
     /** Reads the options of {@code CLIENT TRACKING}, which begin at the third argument. */
-    static TrackingMode of(Call call, Clients clients) {
+    public static TrackingMode of(Call call, Clients clients) {
         long target = 0;
         List<String> flags = new ArrayList<>();
         List<Bytes> prefixes = new ArrayList<>();
@@ -61,7 +62,7 @@ record TrackingMode(
      *
      * @throws CommandException if the options do not fit together, or if the client must end the old mode first
      */
-    TrackingMode after(Optional<TrackingMode> old) {
+    public TrackingMode after(Optional<TrackingMode> old) {
         if (!isBroadcast && !prefixes.isEmpty()) {
             throw new CommandException("ERR PREFIX option requires BCAST mode to be enabled");
         }

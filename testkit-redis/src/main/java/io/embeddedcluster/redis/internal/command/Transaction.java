@@ -26,7 +26,7 @@ public final class Transaction {
         isSpoiled = true;
     }
 
-    boolean isSpoiled() {
+    public boolean isSpoiled() {
         return isSpoiled;
     }
 }

@@ -2,8 +2,8 @@ package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,18 +13,18 @@ public final class WatchedKeys {
 
     private final List<Keyspace> databases;
     /** The keys of each client, and whether they existed when the client began to watch them. */
-    private final Map<ClientState, Map<Place, Boolean>> watched = new HashMap<>();
+    private final Map<ClientState, Map<Place, Boolean>> watched = new LinkedHashMap<>();
 
-    private final Set<ClientState> withChanges = new HashSet<>();
+    private final Set<ClientState> withChanges = new LinkedHashSet<>();
 
     /** @param databases of the server */
     public WatchedKeys(List<Keyspace> databases) {
         this.databases = databases;
     }
 
-    void watch(ClientState client, Bytes key) {
+    public void watch(ClientState client, Bytes key) {
         Place place = new Place(client.database(), key);
-        watched.computeIfAbsent(client, added -> new HashMap<>()).putIfAbsent(place, exists(place));
+        watched.computeIfAbsent(client, added -> new LinkedHashMap<>()).putIfAbsent(place, exists(place));
     }
 
     /** A key has changed, expired, or was deleted. */
@@ -43,7 +43,7 @@ public final class WatchedKeys {
     }
 
     /** {@return whether a key of the client has changed or expired} */
-    boolean haveChanged(ClientState client) {
+    public boolean haveChanged(ClientState client) {
         boolean hasExpired = watched.getOrDefault(client, Map.of()).entrySet().stream()
                 .anyMatch(watch -> watch.getValue() && !exists(watch.getKey()));
         return hasExpired || withChanges.contains(client);

@@ -4,8 +4,8 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.check.DataDigest;
+import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.ServerView;
 import io.embeddedcluster.redis.internal.check.Servers;
 import io.embeddedcluster.redis.internal.node.Inspection;
@@ -85,7 +85,7 @@ final class LiveServers implements Servers {
     }
 
     @Override
-    public void record(LostWrite write) {
+    public void record(LossStory write) {
         live.journal().record(write.node(), "lost-write", write.story());
     }
 }

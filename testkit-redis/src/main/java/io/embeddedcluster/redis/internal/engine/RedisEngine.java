@@ -2,29 +2,31 @@ package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Disturbance;
-import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
-import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
-import io.embeddedcluster.redis.LostWrite;
+import io.embeddedcluster.internal.queue.QueueCheck;
+import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.RedisChecker;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.node.FrozenTopology;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
+import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
 import io.embeddedcluster.redis.internal.slots.NodeAddress;
+import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Runs a Redis server and its replicas, or a cluster of servers. */
-public final class RedisEngine extends LiveEngine {
+public final class RedisEngine extends ServersEngine {
 
     private static final int BUS_PORT_DISTANCE = 10_000;
     private static final int MAX_PORT = 65_535;
@@ -47,6 +49,7 @@ public final class RedisEngine extends LiveEngine {
     private final List<ClusterPlan.Seat> firstSeats = new ArrayList<>();
     private final List<FrozenTopology> frozenTopologies = new ArrayList<>();
     private final boolean isCluster;
+    private final boolean hasAppendOnlyFile;
     private final WriteLedger ledger = new WriteLedger();
     private final RedisChecker checker;
     private final RedisRecording recording;
@@ -71,10 +74,16 @@ public final class RedisEngine extends LiveEngine {
     private RedisEngine(LiveNodes live, int replicas, Map<String, String> parameters) {
         super(live);
         this.isCluster = false;
-        this.recording = new RedisRecording(live.journal()::nowMicros);
+        this.hasAppendOnlyFile = "yes".equalsIgnoreCase(parameters.get("appendonly"));
+        this.recording = new RedisRecording(live.journal()::tick);
         LiveServers servers = new LiveServers(live, slots);
         this.checker = new RedisChecker(ledger, servers);
-        this.history = new RedisHistory(live, recording, ledger, servers);
+        this.history = new RedisHistory(
+                live,
+                recording,
+                ledger,
+                servers,
+                new QueueCheck(recording.queues().log(), new LiveQueues(recording.queues(), slots, this::topology)));
         for (int index = 0; index <= replicas; index++) {
             Map<String, String> own = new TreeMap<>(parameters);
             if (index > 0) {
@@ -101,10 +110,16 @@ public final class RedisEngine extends LiveEngine {
     private RedisEngine(LiveNodes live, int masters, int count, Map<String, String> parameters) {
         super(live);
         this.isCluster = true;
-        this.recording = new RedisRecording(live.journal()::nowMicros);
+        this.hasAppendOnlyFile = "yes".equalsIgnoreCase(parameters.get("appendonly"));
+        this.recording = new RedisRecording(live.journal()::tick);
         LiveServers servers = new LiveServers(live, slots);
         this.checker = new RedisChecker(ledger, servers);
-        this.history = new RedisHistory(live, recording, ledger, servers);
+        this.history = new RedisHistory(
+                live,
+                recording,
+                ledger,
+                servers,
+                new QueueCheck(recording.queues().log(), new LiveQueues(recording.queues(), slots, this::topology)));
         Map<String, String> own = new TreeMap<>(parameters);
         own.put("cluster-enabled", "yes");
         own.put("databases", "1"); // observed: a node of a cluster replaces the value of its configuration
@@ -182,7 +197,7 @@ public final class RedisEngine extends LiveEngine {
 
     @Override
     public String name() {
-        return "redis";
+        return "embedded";
     }
 
     @Override
@@ -195,21 +210,22 @@ public final class RedisEngine extends LiveEngine {
         return List.copyOf(nodes);
     }
 
-    /** {@return whether the servers are a Redis Cluster} */
+    @Override
+    public boolean writesToDisks() {
+        return hasAppendOnlyFile;
+    }
+
+    @Override
     public boolean isCluster() {
         return isCluster;
     }
 
-    /** {@return which server has which role} */
+    @Override
     public Topology topology() {
-        return new Topology(slots);
+        return new Topology(slots.stream().<Topology.Server>map(OwnServer::new).toList());
     }
 
-    /**
-     * Makes a node repeat its present answers about the topology.
-     *
-     * @throws IllegalStateException if the servers are no cluster, or if the node is down or paused
-     */
+    @Override
     public Disturbance freezeTopology(String node) {
         if (!isCluster) {
             throw new IllegalStateException(node + " has no topology (expected: a node of a Redis Cluster)");
@@ -229,29 +245,50 @@ public final class RedisEngine extends LiveEngine {
         return checker.check();
     }
 
-    /**
-     * Returns all acknowledged writes that the present data does not contain.
-     *
-     * @throws EngineException if no running master has the slot of a write
-     */
-    public List<LostWrite> lostWrites() {
+    @Override
+    public List<LossStory> lostWrites() {
         return checker.lostWrites();
     }
 
-    /** Leaves the writes that are lost by now out of later results. */
-    public void forgetLosses() {
+    @Override
+    public void forgetEarlierTests() {
         checker.forgetLosses();
     }
 
-    /** {@return what the clients have asked and were answered} */
+    @Override
+    public boolean hasHistory() {
+        return true;
+    }
+
+    @Override
+    public Optional<MessageSources> sources() {
+        return Optional.of(history.queues());
+    }
+
+    @Override
     public History history() {
         return history;
     }
 
     @Override
     protected void closeNodes() {
+        recording.queues().log().close();
         try (recording) {
             super.closeNodes();
+        }
+    }
+
+    private record OwnServer(NodeSlot<RedisNode> slot) implements Topology.Server {
+
+        @Override
+        public Optional<ServerRole> role() {
+            return slot.ask("say what it does", RedisNode::role);
+        }
+
+        @Override
+        public Optional<SlotOwner> ownerOf(int number) {
+            return slot.ask("name the owner of slot " + number, node -> node.ownerOf(number, address()))
+                    .flatMap(owner -> owner);
         }
     }
 }

@@ -6,14 +6,17 @@ import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.queue.QueueCheck;
 import io.embeddedcluster.redis.internal.check.RedisFindings;
 import io.embeddedcluster.redis.internal.check.Servers;
 import io.embeddedcluster.redis.internal.history.NodeWrites;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The history that the servers record, and its findings. Threading: any thread but an event loop. */
 final class RedisHistory implements History {
@@ -22,11 +25,13 @@ final class RedisHistory implements History {
     private final RedisRecording recording;
     private final WriteLedger ledger;
     private final Servers servers;
+    private final QueueCheck queues;
 
     /** How many writes each node had acknowledged when the history began. */
     private volatile Map<NodeName, Long> earlierCounts = Map.of();
 
-    RedisHistory(LiveNodes live, RedisRecording recording, WriteLedger ledger, Servers servers) {
+    RedisHistory(LiveNodes live, RedisRecording recording, WriteLedger ledger, Servers servers, QueueCheck queues) {
+        this.queues = queues;
         this.live = live;
         this.recording = recording;
         this.ledger = ledger;
@@ -38,6 +43,7 @@ final class RedisHistory implements History {
         requireOpen();
         if (!recording.isOn()) {
             forgetWrites();
+            recording.queues().log().start();
             recording.start();
         }
     }
@@ -51,6 +57,8 @@ final class RedisHistory implements History {
     public void clear() {
         forgetWrites();
         recording.clear();
+        recording.queues().clear();
+        live.effects().clear();
     }
 
     private void forgetWrites() {
@@ -67,7 +75,17 @@ final class RedisHistory implements History {
     public List<Finding> findings() {
         requireOpen();
         HistorySetting.requireOn(recording.isOn());
-        return new RedisFindings(ledger, servers, live.journal()).after(earlierCounts);
+        return Stream.of(
+                        live.effects().findings(),
+                        new RedisFindings(ledger, servers, live.journal()).after(earlierCounts),
+                        queues.findings())
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Finding::status))
+                .toList();
+    }
+
+    QueueCheck queues() {
+        return queues;
     }
 
     private void requireOpen() {

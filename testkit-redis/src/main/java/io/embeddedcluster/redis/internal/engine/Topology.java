@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.internal.engine.live.NodeSlot;
-import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
@@ -20,20 +19,35 @@ import java.util.TreeMap;
  */
 public final class Topology {
 
-    private final List<NodeSlot<RedisNode>> servers;
+    private final List<Server> servers;
 
-    Topology(List<NodeSlot<RedisNode>> servers) {
+    /** One server of any engine. Its answers are empty if it is down or paused. */
+    public interface Server {
+
+        /** {@return the node of the server} */
+        NodeSlot<?> slot();
+
+        /** {@return what the server does among the others} */
+        Optional<ServerRole> role();
+
+        /** {@return the master of a slot, in the opinion of this server} */
+        Optional<SlotOwner> ownerOf(int number);
+
+        /** {@return the address for clients} */
+        default String address() {
+            return slot().address().getHostString() + ":" + slot().address().getPort();
+        }
+    }
+
+    /** Makes the topology of these servers. */
+    public Topology(List<Server> servers) {
         this.servers = servers;
     }
 
     /** {@return the number of the master that owns a slot; without a cluster, the number of the first master} */
     public Optional<Integer> masterOfSlot(int slot) {
         return servers.stream()
-                .flatMap(server ->
-                        server
-                                .ask("name the owner of slot " + slot, node -> node.ownerOf(slot, address(server)))
-                                .stream())
-                .flatMap(Optional::stream)
+                .flatMap(server -> server.ownerOf(slot).stream())
                 .max(Comparator.comparingLong(SlotOwner::configEpoch))
                 .flatMap(owner -> numberOf(owner.address()));
     }
@@ -47,6 +61,13 @@ public final class Topology {
         return roles.entrySet().stream()
                 .filter(entry -> entry.getValue().master().equals(Optional.of(address)))
                 .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    List<String> masters() {
+        return roles().entrySet().stream()
+                .filter(server -> server.getValue().master().isEmpty())
+                .map(server -> servers.get(server.getKey() - 1).slot().name().value())
                 .toList();
     }
 
@@ -113,12 +134,12 @@ public final class Topology {
         StringBuilder text = new StringBuilder();
         roles.forEach((number, role) -> {
             if (role.master().isEmpty()) {
-                NodeSlot<RedisNode> master = servers.get(number - 1);
-                List<String> replicas = replicasOf(address(master), roles).stream()
-                        .map(replica -> servers.get(replica - 1).name().value())
+                Server master = servers.get(number - 1);
+                List<String> replicas = replicasOf(master.address(), roles).stream()
+                        .map(replica -> servers.get(replica - 1).slot().name().value())
                         .toList();
                 text.append("\n  master ")
-                        .append(master.name())
+                        .append(master.slot().name())
                         .append(" serves slots ")
                         .append(role.slots())
                         .append(", replicas ")
@@ -132,21 +153,17 @@ public final class Topology {
         Map<Integer, ServerRole> roles = new TreeMap<>();
         for (int number = 1; number <= servers.size(); number++) {
             int key = number;
-            servers.get(number - 1).ask("say what it does", RedisNode::role).ifPresent(role -> roles.put(key, role));
+            servers.get(number - 1).role().ifPresent(role -> roles.put(key, role));
         }
         return roles;
     }
 
     private Optional<Integer> numberOf(String address) {
         for (int number = 1; number <= servers.size(); number++) {
-            if (address(servers.get(number - 1)).equals(address)) {
+            if (servers.get(number - 1).address().equals(address)) {
                 return Optional.of(number);
             }
         }
         return Optional.empty();
-    }
-
-    private static String address(NodeSlot<RedisNode> server) {
-        return server.address().getHostString() + ":" + server.address().getPort();
     }
 }

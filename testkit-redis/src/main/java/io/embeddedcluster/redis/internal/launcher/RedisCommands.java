@@ -2,10 +2,6 @@ package io.embeddedcluster.redis.internal.launcher;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.command.CommandTable;
-import io.embeddedcluster.internal.command.FaultCommands;
-import io.embeddedcluster.internal.command.HistoryCommands;
-import io.embeddedcluster.internal.command.NetworkFaultCommands;
-import io.embeddedcluster.internal.command.NodeCommands;
 import io.embeddedcluster.internal.command.NodeNames;
 import io.embeddedcluster.internal.command.Quantities;
 import io.embeddedcluster.internal.command.RequestChoices;
@@ -23,21 +19,15 @@ final class RedisCommands {
             RequestChoices.withSubjects(Map.of("key", RedisCommandFaults::key));
 
     private final RedisCluster redis;
-    private final NodeNames names;
 
     private RedisCommands(RedisCluster redis) {
         this.redis = redis;
-        this.names = new NodeNames(redis);
     }
 
-    /** {@return all commands for these servers} */
+    /** {@return the commands that only Redis has} */
     static CommandTable of(RedisCluster redis) {
         CommandTable commands = new CommandTable("command");
-        new NodeCommands(redis).addTo(commands);
         new RedisCommands(redis).addTo(commands);
-        new HistoryCommands(redis).addTo(commands);
-        new NetworkFaultCommands(redis).addTo(commands);
-        new FaultCommands(redis).addTo(commands);
         return commands;
     }
 
@@ -47,7 +37,7 @@ final class RedisCommands {
         commands.ask(
                 "replicas <node>",
                 1,
-                words -> redis.replicasOf(names.node(words.get(0))).stream()
+                words -> redis.replicasOf(node(words.get(0))).stream()
                         .map(ClusterNode::name)
                         .collect(Collectors.joining(" ")));
         commands.askWithMore("await served | replicated | master <slot>", 1, this::await);
@@ -63,15 +53,12 @@ final class RedisCommands {
                 4,
                 words -> requests(words.get(0), words.get(1), List.of())
                         .key(words.get(2))
-                        .answerMovedTo(names.node(words.get(3)))
+                        .answerMovedTo(node(words.get(3)))
                         .description());
         commands.ask(
                 "freeze-topology <node>",
                 1,
-                words -> redis.faults()
-                        .on(names.node(words.get(0)))
-                        .freezeTopology()
-                        .description());
+                words -> redis.faults().on(node(words.get(0))).freezeTopology().description());
     }
 
     private String await(List<String> words) {
@@ -89,6 +76,10 @@ final class RedisCommands {
     }
 
     private RedisCommandFaults requests(String node, String command, List<String> choices) {
-        return CHOICES.apply(choices, redis.faults().on(names.node(node)).command(command));
+        return CHOICES.apply(choices, redis.faults().on(node(node)).command(command));
+    }
+
+    private ClusterNode node(String name) {
+        return NodeNames.find("node", name, redis.nodes());
     }
 }

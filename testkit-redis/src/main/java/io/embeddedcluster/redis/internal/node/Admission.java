@@ -2,13 +2,13 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.redis.internal.command.Authentication;
 import io.embeddedcluster.redis.internal.command.ClientState;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.command.Transaction;
-import io.embeddedcluster.redis.internal.command.TransactionCommands;
+import io.embeddedcluster.redis.internal.command.session.TransactionCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
 import java.util.Optional;

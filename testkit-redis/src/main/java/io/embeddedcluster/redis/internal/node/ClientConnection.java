@@ -1,14 +1,14 @@
 package io.embeddedcluster.redis.internal.node;
 
-import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.InstalledRules;
-import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.passage.Outbox;
+import io.embeddedcluster.internal.passage.Passage;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.recording.ConnectionRecorder;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
@@ -18,11 +18,11 @@ import io.embeddedcluster.redis.internal.wire.ReplyWriter;
 import io.embeddedcluster.redis.internal.wire.RequestException;
 import io.embeddedcluster.redis.internal.wire.RequestReader;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +45,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private final Host host;
     private final RedisServer server;
     private final Stream stream;
+    private final Outbox outbox;
     private final ClientState client;
     private final FrozenTopology frozenTopology;
     private final RedisRecording recording;
@@ -56,6 +57,10 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private @Nullable StreamHandler replica;
 
     private boolean isServing;
+
+    /** Whether the server has ended the connection; its last bytes can still wait behind a delayed message. */
+    private boolean isOver;
+
     private boolean isInLoop;
 
     /** Whether a fault holds back the present request or its reply. */
@@ -75,6 +80,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         this.host = host;
         this.server = server;
         this.stream = stream;
+        this.outbox = new Outbox(host, stream::send, this::reset);
         this.client = client;
         this.frozenTopology = setup.frozenTopology();
         this.recording = setup.recording();
@@ -87,8 +93,24 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (isRunning) {
             heldMessages.add(message);
         } else {
-            write(message);
+            writeMessage(message);
         }
+    }
+
+    private void writeMessage(Reply message) {
+        Optional<SortedSet<RequestSubject>> subjects =
+                host.edge().rules() == null ? Optional.empty() : PushedMessages.subjects(message);
+        if (subjects.isEmpty()) {
+            write(message);
+            return;
+        }
+        flush();
+        ReplyWriter writer = new ReplyWriter(client.protocolVersion());
+        message.writeTo(writer);
+        outbox.sendMessage(
+                writer.toBuffer(),
+                () -> new EdgeRequest(
+                        EdgeRequest.MESSAGE, stream.peer(), client.name(), client.id(), subjects.get(), false));
     }
 
     @Override
@@ -167,7 +189,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         }
         isInLoop = true;
         try {
-            while (!isServing && stream.isOpen() && unreadBytes < MOST_UNREAD_BYTES) {
+            while (!isServing && !isOver && stream.isOpen() && unreadBytes < MOST_UNREAD_BYTES) {
                 requests.setStrange(server.needsPassword(client));
                 Optional<List<Bytes>> request = requests.next();
                 if (request.isEmpty()) {
@@ -207,9 +229,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             return;
         }
         EdgeRequest atEdge = atEdge(request);
-        RequestVerdict verdict = rules.onRequest(atEdge);
-        isDisturbed = !verdict.isPass();
-        verdict.carryOut(new RequestFaults(request, reply -> answerAtEdge(atEdge, reply)));
+        Consumer<Reply> answerAtEdge = reply -> new Step(request, true, () -> answer(reply)).release(atEdge);
+        new Step(request, false, () -> run(request, answerAtEdge)).admit(atEdge);
     }
 
     private void run(List<Bytes> request, Consumer<Reply> answer) {
@@ -227,7 +248,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             throw defect;
         }
         isRunning = false;
-        heldMessages.forEach(this::write);
+        heldMessages.forEach(this::writeMessage);
         heldMessages.clear();
     }
 
@@ -239,13 +260,6 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
                 client.id(),
                 new TreeSet<>(server.subjects(request)),
                 false);
-    }
-
-    private void answerAtEdge(EdgeRequest request, Reply reply) {
-        InstalledRules rules = host.edge().rules();
-        AnswerVerdict verdict = rules == null ? AnswerVerdict.PASS : rules.onAnswer(request);
-        isDisturbed = !verdict.isPass();
-        verdict.carryOut(new ReplyFaults(reply));
     }
 
     /** Sends the reply to the present request, and serves the next one. */
@@ -283,14 +297,15 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         ReplyWriter writer = unsent;
         if (writer != null) {
             unsent = null;
-            stream.send(writer.toBuffer());
+            outbox.send(writer.toBuffer());
             unreadBytes = stream.isWritable() ? 0 : unreadBytes + writer.size();
         }
     }
 
     private void end() {
         flush();
-        stream.close();
+        isOver = true;
+        outbox.inOrder(stream::close);
         forget();
     }
 
@@ -312,95 +327,50 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         end();
     }
 
-    /** Carries out what the rules of the edge have decided about a request. */
-    private final class RequestFaults implements RequestVerdict.Actions {
+    /** A request or its reply at the edge. After a drop, no reply follows, so the connection serves nothing behind this request. */
+    private final class Step extends Passage {
 
         private final List<Bytes> request;
-        private final Consumer<Reply> answer;
+        private final Runnable step;
+        private final boolean isServed;
 
-        RequestFaults(List<Bytes> request, Consumer<Reply> answer) {
+        Step(List<Bytes> request, boolean isServed, Runnable step) {
+            super(host);
             this.request = request;
-            this.answer = answer;
+            this.isServed = isServed;
+            this.step = step;
         }
 
         @Override
-        public void pass() {
-            run(request, answer);
+        protected void pass() {
+            step.run();
         }
 
         @Override
-        public void delay(Duration time) {
-            host.timers().schedule(time, this::pass);
-        }
-
-        @Override
-        public void hold(HeldRequests until) {
-            until.hold(() -> host.execute(this::pass));
-        }
-
-        @Override
-        public void drop() {
-            // No reply follows, so the connection serves nothing behind this request.
-        }
-
-        @Override
-        public void deliverTwice() {
+        protected void passTwice() {
             run(request, first -> pass());
         }
 
         @Override
-        public void answerWithError(String error) {
-            server.refused(client, request);
+        protected void stop(boolean isForEver) {
+            isDisturbed = true;
+        }
+
+        @Override
+        protected void refuse(String error) {
+            if (!isServed) {
+                server.refused(client, request);
+            }
             answer(Reply.error(error));
         }
 
         @Override
-        public void reset() {
+        protected void reset() {
             ClientConnection.this.reset();
         }
 
         @Override
-        public void close(String reason) {
-            ClientConnection.this.close(reason);
-        }
-    }
-
-    /** Carries out what the rules of the edge have decided about a reply. */
-    private final class ReplyFaults implements AnswerVerdict.Actions {
-
-        private final Reply reply;
-
-        ReplyFaults(Reply reply) {
-            this.reply = reply;
-        }
-
-        @Override
-        public void pass() {
-            answer(reply);
-        }
-
-        @Override
-        public void delay(Duration time) {
-            host.timers().schedule(time, this::pass);
-        }
-
-        @Override
-        public void drop() {
-            // As for a lost request. But the command has run.
-        }
-
-        @Override
-        public void answerWithError(String error) {
-            answer(Reply.error(error));
-        }
-
-        @Override
-        public void reset() {
-            ClientConnection.this.reset();
-        }
-
-        @Override
-        public void close(String reason) {
+        protected void close(String reason) {
             ClientConnection.this.close(reason);
         }
     }

@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.host.Host;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
@@ -16,6 +15,7 @@ import io.embeddedcluster.redis.internal.slots.LocalServer;
 import io.embeddedcluster.redis.internal.slots.NodeAddress;
 import io.embeddedcluster.redis.internal.slots.Redirection;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.util.BitSet;
 import java.util.List;

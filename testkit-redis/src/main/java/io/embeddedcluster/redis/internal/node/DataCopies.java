@@ -2,7 +2,6 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.data.Keyspace;
@@ -17,6 +16,7 @@ import io.embeddedcluster.redis.internal.persistence.AppendOnlyFile;
 import io.embeddedcluster.redis.internal.replication.ReplicatedData;
 import io.embeddedcluster.redis.internal.replication.Replication;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.RequestException;
 import java.nio.ByteBuffer;
 import java.util.List;

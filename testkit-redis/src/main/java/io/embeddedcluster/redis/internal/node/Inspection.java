@@ -1,20 +1,28 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.check.DataDigest;
 import io.embeddedcluster.redis.internal.check.ServerView;
 import io.embeddedcluster.redis.internal.data.HyperLogLog;
 import io.embeddedcluster.redis.internal.data.Keyspace;
+import io.embeddedcluster.redis.internal.data.ListValue;
+import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.data.stream.StreamEffects;
+import io.embeddedcluster.redis.internal.data.stream.StreamId;
+import io.embeddedcluster.redis.internal.data.stream.StreamValue;
 import io.embeddedcluster.redis.internal.replication.Replication;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
+import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.slots.NodeTable;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ObjLongConsumer;
 
 /** Answers the questions of a check about one server. Threading: the event loop of the node. */
@@ -50,6 +58,28 @@ public final class Inspection {
         BitSet importing = new BitSet();
         table.importing().keySet().forEach(importing::set);
         return new ServerView.Slots(table.ownSlots(), importing, table.myself().configEpoch());
+    }
+
+    /** {@return the elements of a list, or the ids of the entries of a stream; empty if this server cannot tell, because it does not serve the key alone} */
+    public Optional<Set<String>> messageIds(int database, Bytes key) {
+        boolean isMoving = cluster.filter(member -> member.table().migrating().containsKey(HashSlot.of(key)))
+                .isPresent();
+        if (copies.replication().isReplica() || isMoving) {
+            return Optional.empty();
+        }
+        Set<String> ids = new TreeSet<>();
+        Keyspace keys = databases.get(database);
+        keys.setObeying(true);
+        keys.setTouching(false);
+        Value value = keys.find(key).orElse(null);
+        keys.setObeying(false);
+        if (value instanceof ListValue list) {
+            list.range(0, -1).forEach(element -> ids.add(RecordText.of(element.toBuffer())));
+        } else if (value instanceof StreamValue stream) {
+            stream.range(StreamId.MIN, StreamId.MAX)
+                    .forEach(entry -> ids.add(entry.id().toString()));
+        }
+        return Optional.of(ids);
     }
 
     /** {@return the digest of all data} */

@@ -1,8 +1,8 @@
 package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.time.Duration;
 import java.util.ArrayList;

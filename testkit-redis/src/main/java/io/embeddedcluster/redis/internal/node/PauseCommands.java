@@ -3,9 +3,9 @@ package io.embeddedcluster.redis.internal.node;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.time.Duration;
 
@@ -37,7 +37,7 @@ final class PauseCommands {
 
     private Reply pause(Call call) {
         if (call.count() > 4) {
-            throw CommandException.form(call);
+            throw call.wrongForm();
         }
         boolean isForReads = !call.isWord(3, "write");
         if (call.count() == 4 && isForReads && !call.isWord(3, "all")) {

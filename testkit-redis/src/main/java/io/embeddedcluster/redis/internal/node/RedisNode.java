@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
@@ -72,6 +73,11 @@ public final class RedisNode implements NodeProgram {
             replies.put(subcommand, server.runInside(new ClientState(0, ""), request));
         }
         return new FrozenTopology.Picture(replies);
+    }
+
+    /** {@return the keys of a request; the server need not run} */
+    public List<RequestSubject> subjects(List<Bytes> request) {
+        return server.subjects(request);
     }
 
     /** {@return the answers for a check} */

@@ -4,44 +4,45 @@ import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.redis.internal.command.Authentication;
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.ClientCommands;
-import io.embeddedcluster.redis.internal.command.ClientList;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.Clients;
-import io.embeddedcluster.redis.internal.command.ClusterAdminCommands;
-import io.embeddedcluster.redis.internal.command.ClusterCommands;
-import io.embeddedcluster.redis.internal.command.CommandCommands;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.CommandTable.Entry;
-import io.embeddedcluster.redis.internal.command.ConfigCommands;
-import io.embeddedcluster.redis.internal.command.ConnectionCommands;
-import io.embeddedcluster.redis.internal.command.DiagnosticCommands;
-import io.embeddedcluster.redis.internal.command.HelloCommand;
 import io.embeddedcluster.redis.internal.command.Information;
 import io.embeddedcluster.redis.internal.command.KeyspaceEvents;
-import io.embeddedcluster.redis.internal.command.PubSubCommands;
-import io.embeddedcluster.redis.internal.command.ServerCommands;
 import io.embeddedcluster.redis.internal.command.Settings;
-import io.embeddedcluster.redis.internal.command.StringCommands;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.command.Tracking;
-import io.embeddedcluster.redis.internal.command.TrackingCommands;
-import io.embeddedcluster.redis.internal.command.TransactionCommands;
 import io.embeddedcluster.redis.internal.command.WatchedKeys;
 import io.embeddedcluster.redis.internal.command.script.ScriptCommands;
+import io.embeddedcluster.redis.internal.command.server.ClusterAdminCommands;
+import io.embeddedcluster.redis.internal.command.server.ClusterCommands;
+import io.embeddedcluster.redis.internal.command.server.CommandCommands;
+import io.embeddedcluster.redis.internal.command.server.ConfigCommands;
+import io.embeddedcluster.redis.internal.command.server.DiagnosticCommands;
+import io.embeddedcluster.redis.internal.command.server.ServerCommands;
+import io.embeddedcluster.redis.internal.command.session.ClientCommands;
+import io.embeddedcluster.redis.internal.command.session.ClientList;
+import io.embeddedcluster.redis.internal.command.session.ConnectionCommands;
+import io.embeddedcluster.redis.internal.command.session.HelloCommand;
+import io.embeddedcluster.redis.internal.command.session.PubSubCommands;
+import io.embeddedcluster.redis.internal.command.session.TrackingCommands;
+import io.embeddedcluster.redis.internal.command.session.TransactionCommands;
+import io.embeddedcluster.redis.internal.command.string.StringCommands;
 import io.embeddedcluster.redis.internal.data.HashOrder;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.KeyspaceListener;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.node.Waiters.Waiter;
 import io.embeddedcluster.redis.internal.persistence.PersistenceCommands;
+import io.embeddedcluster.redis.internal.recording.QueueRecorder;
 import io.embeddedcluster.redis.internal.replication.FailoverCommand;
 import io.embeddedcluster.redis.internal.replication.Replication;
 import io.embeddedcluster.redis.internal.replication.ReplicationCommands;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,10 +74,12 @@ final class RedisServer {
     private final Admission admission;
     private final Pause pause = new Pause();
     private final HashOrder order;
+    private final QueueRecorder queues;
 
     RedisServer(Host host, NodeSetup setup) {
         this.host = host;
         this.order = new HashOrder(host.random("order"));
+        this.queues = new QueueRecorder(setup.recording().queues());
         Settings settings = setup.settings();
         this.copies = new DataCopies(host, setup, databases, this::repeat, this::refuseWaiters);
         this.effects = new Effects(copies::add);
@@ -149,6 +152,7 @@ final class RedisServer {
     }
 
     void start() {
+        host.whenOver(queues::close);
         copies.start();
         cluster.ifPresent(part -> part.member().start());
         host.timers().scheduleLoosely(EXPIRY_INTERVAL, this::deleteExpired);
@@ -209,6 +213,7 @@ final class RedisServer {
         long offset = copies.replication().offset();
         long position = copies.position();
         Reply reply = run(call, request);
+        queues.served(client);
         tracking.handled(client, request.get(0));
         effects.endGroup().ifPresent(write -> copies.note(write, command, call));
         if (copies.replication().offset() != offset) {
@@ -238,6 +243,7 @@ final class RedisServer {
      * @param isAcknowledged whether the reply leaves the server now, and is no error
      */
     void replied(ClientState client, boolean isAcknowledged) {
+        queues.replied(client, isAcknowledged);
         client.takeWrite().filter(write -> isAcknowledged).ifPresent(copies.history()::acknowledged);
     }
 
@@ -253,6 +259,7 @@ final class RedisServer {
             }
         }
         databases.forEach(database -> database.setObeying(false));
+        queues.skip();
         effects.endGroup();
         waiters.serve();
     }
@@ -297,6 +304,7 @@ final class RedisServer {
             }
             Reply reply = command.command().run(call);
             leaveEffects(database, command, call);
+            queues.ran(command, call, reply);
             return reply;
         } catch (CommandException refusal) {
             return refusal.reply();
@@ -323,6 +331,8 @@ final class RedisServer {
             host.execute(() -> copies.whenVisible(() -> answer.accept(sent)));
             if (!(reply instanceof Reply.Failure)) {
                 leaveEffects(database, command, call);
+                queues.woke(command, call, reply);
+                queues.served(call.client());
             }
             effects.endGroup().ifPresent(write -> copies.note(write, command, call));
         });
@@ -419,6 +429,7 @@ final class RedisServer {
     /** Forgets a client whose connection has ended. */
     void forget(ClientState client) {
         waiters.of(client).ifPresent(waiters::remove);
+        queues.replied(client, false);
         pause.forget(client);
         forgetSession(client);
         clients.remove(client);
@@ -458,6 +469,7 @@ final class RedisServer {
         public void expired(Bytes key) {
             effects.expired(database, key);
             events.expired(database, key);
+            queues.expired(database, key);
             tracking.expired(key);
             watched.changed(database, key);
             waiters.changed(database, key);

@@ -4,7 +4,7 @@ import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class Waiters {
 
-    private final Map<Place, Set<Waiter>> byKey = new HashMap<>();
+    private final Map<Place, Set<Waiter>> byKey = new LinkedHashMap<>();
     private final Set<Place> changed = new LinkedHashSet<>();
 
     /** Remembers a client until one of its keys has a value. */

@@ -133,6 +133,10 @@ public final class ConnectionRecorder {
     }
 
     private String clientName() {
+        return nameOf(client);
+    }
+
+    static String nameOf(ClientState client) {
         return client.name().isEmpty() ? client.address() : Excerpt.of(client.name());
     }
 

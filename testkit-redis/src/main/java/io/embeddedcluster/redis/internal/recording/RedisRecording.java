@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.recording;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.history.OperationRecording;
+import io.embeddedcluster.internal.queue.QueueLog;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,9 +14,17 @@ import java.util.stream.Stream;
 /** The operations of all clients of the servers. Threading: any thread. */
 public final class RedisRecording extends OperationRecording<Operation> {
 
+    private final QueueRecording queues;
+
     /** Makes a recording that is off. */
     public RedisRecording(LongSupplier clockMicros) {
         super(clockMicros);
+        this.queues = new QueueRecording(new QueueLog(clockMicros));
+    }
+
+    /** {@return what happens to the lists and streams} */
+    public QueueRecording queues() {
+        return queues;
     }
 
     @Override

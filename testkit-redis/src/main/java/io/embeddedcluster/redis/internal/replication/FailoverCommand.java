@@ -1,9 +1,9 @@
 package io.embeddedcluster.redis.internal.replication;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.time.Duration;
 import java.util.Optional;

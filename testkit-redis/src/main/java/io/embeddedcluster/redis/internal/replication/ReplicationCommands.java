@@ -1,10 +1,10 @@
 package io.embeddedcluster.redis.internal.replication;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.time.Duration;

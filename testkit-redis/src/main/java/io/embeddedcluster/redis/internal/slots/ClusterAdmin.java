@@ -1,6 +1,6 @@
 package io.embeddedcluster.redis.internal.slots;
 
-import io.embeddedcluster.redis.internal.command.CommandException;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.BitSet;
 import java.util.function.Supplier;
 

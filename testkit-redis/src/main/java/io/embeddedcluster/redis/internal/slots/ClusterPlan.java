@@ -49,14 +49,20 @@ public final class ClusterPlan {
             table.setMaster(nodes.get(i), ids.get(i % masterCount));
         }
         for (int master = 0; master < masterCount; master++) {
-            table.assignFree(firstSlotOf(master), firstSlotOf(master + 1), nodes.get(master));
+            SlotRange slots = slotsOf(master, masterCount);
+            table.assignFree(slots.from(), slots.to() + 1, nodes.get(master));
         }
         table.hearEpoch(ids.size());
         return table;
     }
 
+    /** {@return the first slots of the master with this index} */
+    public static SlotRange slotsOf(int master, int masterCount) {
+        return new SlotRange(firstSlotOf(master, masterCount), firstSlotOf(master + 1, masterCount) - 1);
+    }
+
     /** Rounds as redis-cli does: 0-5460, 5461-10922, 10923-16383. */
-    private int firstSlotOf(int master) {
+    private static int firstSlotOf(int master, int masterCount) {
         return (int) Math.ceil((double) master * HashSlot.COUNT / masterCount - 0.5);
     }
 

@@ -3,14 +3,14 @@ package io.embeddedcluster.redis.internal.slots;
 import java.util.random.RandomGenerator;
 
 /** Makes the ids of nodes. */
-final class NodeId {
+public final class NodeId {
 
     private static final int DIGITS = 40;
 
     private NodeId() {}
 
     /** {@return a new id: 40 hexadecimal digits} */
-    static String random(RandomGenerator random) {
+    public static String random(RandomGenerator random) {
         char[] digits = new char[DIGITS];
         for (int index = 0; index < DIGITS; index++) {
             digits[index] = Character.forDigit(random.nextInt(16), 16);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.redis.LossCause;
 import io.embeddedcluster.redis.internal.history.AcknowledgedWrite;
 import io.embeddedcluster.redis.internal.history.Branch.Reason;
 import io.embeddedcluster.redis.internal.history.DataHistory;
@@ -89,7 +88,7 @@ class LossFinderTest {
         Loss loss = find(write, replica).orElseThrow();
 
         assertThat(loss.isBrokenPromise()).isFalse();
-        assertThat(loss.write().cause()).isEqualTo(LossCause.NOT_REPLICATED);
+        assertThat(loss.write().cause()).isEqualTo(LossKind.NOT_REPLICATED);
         assertThat(loss.write().story())
                 .isEqualTo("redis-1 acknowledged SET cart:7 at offset 1204; redis-2 was promoted at offset 904,"
                         + " without this write");
@@ -151,7 +150,7 @@ class LossFinderTest {
         Loss loss = find(write, replica).orElseThrow();
 
         assertThat(loss.isBrokenPromise()).isFalse();
-        assertThat(loss.write().cause()).isEqualTo(LossCause.STARTED_EMPTY);
+        assertThat(loss.write().cause()).isEqualTo(LossKind.STARTED_EMPTY);
         assertThat(loss.write().story()).endsWith("; redis-1 started without data");
     }
 
@@ -185,7 +184,7 @@ class LossFinderTest {
         ServerView target = owner(slot);
         master.release(slot, List.of(CART));
 
-        assertThat(find(write, target).orElseThrow().write().cause()).isEqualTo(LossCause.SLOT_MOVED);
+        assertThat(find(write, target).orElseThrow().write().cause()).isEqualTo(LossKind.SLOT_MOVED);
     }
 
     private ServerView owner(int slot) {

@@ -7,7 +7,6 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.journal.EventJournal;
-import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.history.WriteLedger.Election;
 import java.util.BitSet;
@@ -87,7 +86,7 @@ class RedisCheckerTest {
         }
 
         @Override
-        public void record(LostWrite write) {
+        public void record(LossStory write) {
             throw new AssertionError(write);
         }
 

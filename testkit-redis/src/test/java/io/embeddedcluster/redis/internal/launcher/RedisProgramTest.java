@@ -59,6 +59,7 @@ class RedisProgramTest {
     void programObeysCommands(@TempDir Path folder) throws IOException, InterruptedException {
         String nodes = out.readLine();
         assertThat(nodes).matches("redis\\.nodes=(127\\.0\\.0\\.1:\\d+,?){6}");
+        assertThat(out.readLine()).startsWith("toxiproxy.url=");
         assertThat(out.readLine()).startsWith("seed=");
         assertThat(out.readLine()).isEqualTo("ready");
         assertThat(ask("slot b")).isEqualTo("ok 3300");

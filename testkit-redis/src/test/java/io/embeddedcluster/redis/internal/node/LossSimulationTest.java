@@ -6,8 +6,8 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.host.simulated.SeedRange;
 import io.embeddedcluster.internal.journal.EventJournal;
-import io.embeddedcluster.redis.LossCause;
-import io.embeddedcluster.redis.LostWrite;
+import io.embeddedcluster.redis.internal.check.LossKind;
+import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.RedisChecker;
 import io.embeddedcluster.redis.internal.check.RedisFindings;
 import io.embeddedcluster.redis.internal.effect.Effect;
@@ -36,18 +36,18 @@ class LossSimulationTest {
 
     @Test
     void checkNamesExactlyTheLostWrites() {
-        Map<LossCause, Integer> causes = new EnumMap<>(LossCause.class);
+        Map<LossKind, Integer> causes = new EnumMap<>(LossKind.class);
         SEEDS.forEach(seed -> new Run(seed).run().forEach(lost -> causes.merge(lost.cause(), 1, Integer::sum)));
         System.out.println("lost writes: " + causes);
 
         // A cause that never happens is not tested.
         assertThat(causes)
                 .containsOnlyKeys(
-                        LossCause.CUT_OFF,
-                        LossCause.REPLACED,
-                        LossCause.NOT_REPLICATED,
-                        LossCause.NOT_ON_DISK,
-                        LossCause.STARTED_EMPTY);
+                        LossKind.CUT_OFF,
+                        LossKind.REPLACED,
+                        LossKind.NOT_REPLICATED,
+                        LossKind.NOT_ON_DISK,
+                        LossKind.STARTED_EMPTY);
     }
 
     @Test
@@ -144,7 +144,7 @@ class LossSimulationTest {
                     "appendonly", seed % 4 == 0 ? "no" : "yes", "appendfsync", policy, "repl-backlog-size", "2kb");
         }
 
-        List<LostWrite> run() {
+        List<LossStory> run() {
             for (int i = 0; i < 40; i++) {
                 disturb();
                 for (int j = random.nextInt(20); j > 0; j--) {
@@ -154,7 +154,7 @@ class LossSimulationTest {
             }
             disturbed.makePeace();
             RedisChecker checker = new RedisChecker(servers.ledger, new SimulatedViews(servers));
-            List<LostWrite> lost = checker.lostWrites();
+            List<LossStory> lost = checker.lostWrites();
             Set<String> missing = new TreeSet<>(acknowledged);
             missing.removeAll(servers.data(disturbed.master()).stream()
                     .map(command -> command.split(" ", -1)[2])

@@ -1,8 +1,8 @@
 package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.redis.LostWrite;
 import io.embeddedcluster.redis.internal.check.DataDigest;
+import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.ServerView;
 import io.embeddedcluster.redis.internal.check.Servers;
 import java.time.Duration;
@@ -47,7 +47,7 @@ record SimulatedViews(SimulatedServers servers) implements Servers {
     }
 
     @Override
-    public void record(LostWrite write) {
+    public void record(LossStory write) {
         servers.world.journal().record(write.node(), "lost-write", write.story());
     }
 

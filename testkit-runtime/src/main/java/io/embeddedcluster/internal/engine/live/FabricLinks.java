@@ -36,6 +36,12 @@ public class FabricLinks implements Links {
 
     private Link link(LinkName name) {
         Fabric fabric = live.fabric();
+        if (LinkName.isAddress(name.from())) {
+            return fabric.fromOutside(name.from(), new NodeName(name.to()));
+        }
+        if (LinkName.isAddress(name.to())) {
+            return fabric.toOutside(new NodeName(name.from()), name.to());
+        }
         if (name.from().equals(LinkName.CLIENT)) {
             return fabric.fromClients(new NodeName(name.to()));
         }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.engine.live;
 
-import io.embeddedcluster.history.Journal;
+import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.engine.Certificates;
 import io.embeddedcluster.internal.engine.Clocks;
 import io.embeddedcluster.internal.engine.Disks;
@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.engine.Processes;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.journal.EventJournal;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -64,8 +65,13 @@ public abstract class LiveEngine implements Engine {
     }
 
     @Override
-    public final Journal journal() {
+    public final EventJournal journal() {
         return live.journal();
+    }
+
+    @Override
+    public final EffectLog effects() {
+        return live.effects();
     }
 
     @Override

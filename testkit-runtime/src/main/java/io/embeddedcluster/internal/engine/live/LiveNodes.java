@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.live;
 
+import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.host.Fabric;
@@ -20,6 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of one running cluster, with the cluster's journal and the defects of the testkit that were detected. It works for every kind
@@ -43,6 +45,9 @@ public final class LiveNodes implements AutoCloseable {
     private final List<NodeSlot<?>> slots = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean isUp;
+
+    /** Exists from the first question on, because most tests have no effects. */
+    private @Nullable EffectLog effects;
 
     /**
      * Begins without nodes.
@@ -201,6 +206,20 @@ public final class LiveNodes implements AutoCloseable {
         return machines.journal();
     }
 
+    /** {@return the effects that this cluster keeps} */
+    public synchronized EffectLog effects() {
+        if (effects == null) {
+            effects = new EffectLog(journal()::tick);
+        }
+        return effects;
+    }
+
+    private synchronized void closeEffects() {
+        if (effects != null) {
+            effects.close();
+        }
+    }
+
     /** Returns the random numbers of the fault with this description. No other fault uses them. */
     RandomGenerator faultRandom(String description) {
         return new RandomStreams(seed).child("faults").stream(description);
@@ -229,6 +248,7 @@ public final class LiveNodes implements AutoCloseable {
     @Override
     public void close() {
         boolean again = closed.getAndSet(true);
+        closeEffects();
         machines.close();
         List<Throwable> defects = machines.defects();
         if (!again && !defects.isEmpty()) {

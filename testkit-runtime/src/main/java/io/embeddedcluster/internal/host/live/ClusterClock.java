@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.Clock;
+import io.embeddedcluster.internal.journal.Stalls;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +28,7 @@ final class ClusterClock implements Clock {
 
     private final EventLoop loop;
     private volatile Reading lastUpdate = new Reading(System.nanoTime(), 0);
+    private final Stalls stalls = new Stalls(lastUpdate.systemNanos());
     private volatile boolean isStopped;
 
     ClusterClock(EventLoop loop) {
@@ -55,12 +57,20 @@ final class ClusterClock implements Clock {
             return;
         }
         long now = System.nanoTime();
-        lastUpdate = new Reading(now, lastUpdate.clusterNanosAt(now));
+        Reading reading = new Reading(now, lastUpdate.clusterNanosAt(now));
+        if (now - lastUpdate.systemNanos() > MAX_STEP_NANOS) {
+            stalls.add(reading.clusterNanos(), now);
+        }
+        lastUpdate = reading;
         try {
             loop.schedule(this::update, untilUpdate(1), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException loopHasEnded) {
             // The cluster is closed.
         }
+    }
+
+    Stalls stalls() {
+        return stalls;
     }
 
     /** Stops cluster time at the next update. */

@@ -55,7 +55,7 @@ public final class LiveCluster implements AutoCloseable {
     public LiveCluster(String bindAddress, long seed) {
         this.bindAddress = bindAddress;
         this.randoms = new RandomStreams(seed);
-        this.journal = new EventJournal(clock::nanos);
+        this.journal = new EventJournal(clock::nanos, clock.stalls());
     }
 
     /**

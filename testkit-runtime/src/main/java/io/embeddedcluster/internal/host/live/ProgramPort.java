@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.host.live;
 import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.NodeName;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
@@ -36,6 +37,11 @@ public final class ProgramPort {
          * @throws IllegalArgumentException if the connection belongs to no node; this is a defect of the cluster
          */
         Optional<NodeName> of(ByteBuffer firstBytes);
+
+        /** {@return the answer to a greeting, if the program names its node only after this answer; no node gets the greeting} */
+        default Optional<ByteBuffer> answerToGreeting(ByteBuffer firstBytes) {
+            return Optional.empty();
+        }
     }
 
     private final LiveCluster cluster;
@@ -75,6 +81,13 @@ public final class ProgramPort {
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf bytes, List<Object> unused) {
             if (!program.isActive()) {
+                return;
+            }
+            Optional<ByteBuffer> answer =
+                    owners.answerToGreeting(bytes.nioBuffer().asReadOnlyBuffer());
+            if (answer.isPresent()) {
+                bytes.skipBytes(bytes.readableBytes());
+                program.writeAndFlush(Unpooled.wrappedBuffer(answer.get()));
                 return;
             }
             Optional<NodeName> owner = owners.of(bytes.nioBuffer().asReadOnlyBuffer());

@@ -79,6 +79,15 @@ public final class Relay implements AutoCloseable {
         HostPort.parse(upstream);
     }
 
+    /**
+     * Resolves an address to connect to.
+     *
+     * @throws IllegalArgumentException if the address is malformed or unknown
+     */
+    public static InetSocketAddress resolveUpstream(String upstream) {
+        return HostPort.parse(upstream).resolve();
+    }
+
     private static InetSocketAddress listenAddress(String listen) {
         HostPort given = listen.isEmpty() ? HostPort.ANY_PORT : HostPort.parse(listen);
         return new HostPort(given.host().isEmpty() ? HostPort.LOOPBACK : given.host(), given.port()).resolve();

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit.cluster;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
@@ -10,7 +10,10 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  * <p>A spec can have contents, such as Kafka's topics, which are created before the first test of a class. Classes with different contents
  * can share a cluster, but two classes cannot use the same name at the same time.
  */
-public interface ClusterSpec<C extends ClusterHandle> {
+public interface ClusterSpec<C extends RunningCluster> {
+
+    /** {@return the seed that the test has chosen; 0 for any seed} */
+    long seed();
 
     /**
      * Starts a cluster with this spec.

@@ -2,7 +2,8 @@ package io.embeddedcluster.internal.junit.cluster;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 
 /**
@@ -14,14 +15,14 @@ import java.util.List;
  */
 public final class FaultCleanup {
 
-    private final ClusterHandle cluster;
+    private final RunningCluster cluster;
     private final NodeRecovery recovery;
     private int runningTests;
     private boolean followsOtherTest;
     private List<Fault> older = List.of();
     private List<? extends ClusterNode> absentBefore = List.of();
 
-    FaultCleanup(ClusterHandle cluster, NodeRecovery recovery) {
+    FaultCleanup(RunningCluster cluster, NodeRecovery recovery) {
         this.cluster = cluster;
         this.recovery = recovery;
     }
@@ -31,7 +32,7 @@ public final class FaultCleanup {
         if (runningTests++ == 0) {
             recovery.bringBack();
             if (followsOtherTest) {
-                cluster.forgetEarlierTests();
+                ClusterParts.of(cluster).engine().forgetEarlierTests();
             }
             older = cluster.faults().active();
             absentBefore = absent();

@@ -2,7 +2,8 @@ package io.embeddedcluster.internal.junit.cluster;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,12 +18,12 @@ public final class NodeRecovery {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeRecovery.class);
 
-    private final ClusterHandle cluster;
+    private final RunningCluster cluster;
     private List<? extends ClusterNode> awaited = List.of();
     private int runningClasses;
     private boolean isClosed;
 
-    NodeRecovery(ClusterHandle cluster) {
+    NodeRecovery(RunningCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -64,7 +65,7 @@ public final class NodeRecovery {
      * Removes all faults, starts all stopped nodes, and returns when they take part in the cluster again. Does nothing if the cluster is
      * closed.
      *
-     * @throws RuntimeException as for {@link ClusterHandle#restart}
+     * @throws RuntimeException if a node cannot start, or if the cluster does not recover in time
      */
     public synchronized void recover() {
         if (isClosed) {
@@ -80,6 +81,6 @@ public final class NodeRecovery {
                 .filter(node -> node.isPaused() || !node.isRunning())
                 .toList();
         absent.stream().filter(ClusterNode::isPaused).forEach(ClusterNode::resume);
-        cluster.restart(absent);
+        ClusterParts.of(cluster).target().restart(absent);
     }
 }

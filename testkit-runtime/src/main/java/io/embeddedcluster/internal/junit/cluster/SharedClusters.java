@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit.cluster;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
  * <p>Threading: any thread.
  */
 @SuppressWarnings("deprecation")
-public final class SharedClusters<C extends ClusterHandle> implements AutoCloseable, Store.CloseableResource {
+public final class SharedClusters<C extends RunningCluster> implements AutoCloseable, Store.CloseableResource {
 
     private final List<Shared<C>> clusters = new ArrayList<>();
 
@@ -76,7 +76,7 @@ public final class SharedClusters<C extends ClusterHandle> implements AutoClosea
     }
 
     /** The use of a cluster by one class. Closing it gives the cluster back. */
-    public record Loan<C extends ClusterHandle>(StoredCluster<C> stored, Runnable giveBack)
+    public record Loan<C extends RunningCluster>(StoredCluster<C> stored, Runnable giveBack)
             implements AutoCloseable, Store.CloseableResource {
 
         @Override
@@ -86,7 +86,7 @@ public final class SharedClusters<C extends ClusterHandle> implements AutoClosea
     }
 
     /** One cluster. The lock of {@link SharedClusters} guards its users and names, and its own lock guards the cluster. */
-    private static final class Shared<C extends ClusterHandle> {
+    private static final class Shared<C extends RunningCluster> {
 
         private final ClusterSpec<C> spec;
         private final Set<String> contentNames = new HashSet<>();

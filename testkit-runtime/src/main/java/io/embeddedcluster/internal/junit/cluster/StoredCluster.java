@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit.cluster;
 
-import io.embeddedcluster.internal.engine.ClusterHandle;
 import io.embeddedcluster.internal.junit.ClusterOwner;
+import io.embeddedcluster.world.RunningCluster;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
  * because JUnit closes each {@link AutoCloseable} only since version 5.13.
  */
 @SuppressWarnings("deprecation")
-public record StoredCluster<C extends ClusterHandle>(C cluster, FaultCleanup faults, NodeRecovery nodes)
+public record StoredCluster<C extends RunningCluster>(C cluster, FaultCleanup faults, NodeRecovery nodes)
         implements AutoCloseable, Store.CloseableResource {
 
     /**
@@ -18,12 +18,12 @@ public record StoredCluster<C extends ClusterHandle>(C cluster, FaultCleanup fau
      *
      * @throws ExtensionConfigurationException if a value is not allowed; in this case, nothing has been started
      */
-    public static <C extends ClusterHandle> StoredCluster<C> start(ClusterSpec<C> spec) {
+    public static <C extends RunningCluster> StoredCluster<C> start(ClusterSpec<C> spec) {
         return of(spec.start());
     }
 
     /** {@return a running cluster, ready for its tests} */
-    public static <C extends ClusterHandle> StoredCluster<C> of(C cluster) {
+    public static <C extends RunningCluster> StoredCluster<C> of(C cluster) {
         NodeRecovery nodes = new NodeRecovery(cluster);
         return new StoredCluster<>(cluster, new FaultCleanup(cluster, nodes), nodes);
     }

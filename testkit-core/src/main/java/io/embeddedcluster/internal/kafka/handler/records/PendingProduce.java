@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.kafka.handler.records;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Timers;
+import io.embeddedcluster.internal.judge.promise.RecordsAcknowledged;
+import io.embeddedcluster.internal.judge.promise.SeenOnWire;
 import io.embeddedcluster.internal.kafka.log.ProducedBatch;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
@@ -20,8 +22,6 @@ import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse.PartitionProduceResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse.TopicProduceResponse;
 import io.embeddedcluster.internal.observer.NodeObserver;
-import io.embeddedcluster.internal.promise.RecordsAcknowledged;
-import io.embeddedcluster.internal.promise.SeenOnWire;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

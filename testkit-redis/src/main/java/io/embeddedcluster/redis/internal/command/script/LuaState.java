@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -230,7 +230,7 @@ final class LuaState implements AutoCloseable {
     }
 
     private Object value(int index) {
-        return value(index, new HashMap<>(), 0);
+        return value(index, new LinkedHashMap<>(), 0);
     }
 
     private Object value(int index, Map<Long, LuaTable> known, int level) {

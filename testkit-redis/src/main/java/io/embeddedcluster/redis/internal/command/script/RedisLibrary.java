@@ -1,11 +1,11 @@
 package io.embeddedcluster.redis.internal.command.script;
 
 import io.embeddedcluster.redis.internal.command.ClientState;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
-import io.embeddedcluster.redis.internal.command.ServerCommands;
+import io.embeddedcluster.redis.internal.command.server.ServerCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

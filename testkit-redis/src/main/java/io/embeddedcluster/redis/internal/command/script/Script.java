@@ -1,7 +1,7 @@
 package io.embeddedcluster.redis.internal.command.script;
 
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

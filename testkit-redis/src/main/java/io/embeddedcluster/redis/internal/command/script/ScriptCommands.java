@@ -1,13 +1,13 @@
 package io.embeddedcluster.redis.internal.command.script;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +35,7 @@ public final class ScriptCommands implements AutoCloseable {
     private final ScriptServer server;
     private final Supplier<ScriptRunner> newRunner;
     private @Nullable ScriptRunner runner;
-    private final Map<String, Script> scripts = new HashMap<>();
+    private final Map<String, Script> scripts = new LinkedHashMap<>();
 
     /**
      * Makes the commands of one server.

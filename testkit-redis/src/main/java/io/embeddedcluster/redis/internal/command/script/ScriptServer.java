@@ -1,8 +1,8 @@
 package io.embeddedcluster.redis.internal.command.script;
 
 import io.embeddedcluster.redis.internal.command.ClientState;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
 

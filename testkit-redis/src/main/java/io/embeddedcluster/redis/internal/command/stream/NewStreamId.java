@@ -1,8 +1,8 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.OptionalLong;
 
 /**

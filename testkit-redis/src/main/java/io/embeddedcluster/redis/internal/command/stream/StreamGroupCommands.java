@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.data.stream.ConsumerGroup;
@@ -9,6 +8,7 @@ import io.embeddedcluster.redis.internal.data.stream.GroupConsumer;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
 import io.embeddedcluster.redis.internal.data.stream.StreamValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,7 +52,7 @@ final class StreamGroupCommands {
             requireKey(present);
         }
         if (call.count() > 8) {
-            throw CommandException.form(call);
+            throw call.wrongForm();
         }
         StreamId after = call.isWord(4, "$")
                 ? present.map(StreamValue::lastId).orElse(StreamId.MIN)
@@ -70,7 +70,7 @@ final class StreamGroupCommands {
 
     private static OptionalLong readCount(Call call, int option) {
         if (!call.isWord(option, "entriesread") || option + 1 == call.count()) {
-            throw CommandException.form(call);
+            throw call.wrongForm();
         }
         long count = call.whole(option + 1);
         if (count < -1) {
@@ -101,7 +101,7 @@ final class StreamGroupCommands {
         }
         ConsumerGroup group = group(call);
         if (call.count() > 7) {
-            throw CommandException.form(call);
+            throw call.wrongForm();
         }
         String id = call.argument(4).text();
         group.setLastId(id.equals("$") ? group.stream().lastId() : StreamSyntax.limit(id, 0), readCount);

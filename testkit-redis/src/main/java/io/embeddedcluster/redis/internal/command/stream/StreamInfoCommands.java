@@ -1,13 +1,13 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.data.stream.ConsumerGroup;
 import io.embeddedcluster.redis.internal.data.stream.GroupConsumer;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
 import io.embeddedcluster.redis.internal.data.stream.StreamValue;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ final class StreamInfoCommands {
     private static long limit(Call call) {
         boolean hasCount = call.count() == 6 && call.isWord(4, "count");
         if (!call.isWord(3, "full") || (!hasCount && call.count() > 4)) {
-            throw CommandException.form(call);
+            throw call.wrongForm();
         }
         long count = hasCount ? call.whole(5) : DEFAULT_COUNT;
         if (count == 0) {

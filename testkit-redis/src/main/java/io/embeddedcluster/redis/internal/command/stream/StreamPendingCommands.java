@@ -1,13 +1,13 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.data.stream.ConsumerGroup;
 import io.embeddedcluster.redis.internal.data.stream.GroupConsumer;
 import io.embeddedcluster.redis.internal.data.stream.PendingEntry;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
 import java.util.NavigableMap;

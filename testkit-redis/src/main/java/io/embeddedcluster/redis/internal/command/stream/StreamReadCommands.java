@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.data.stream.ConsumerGroup;
@@ -12,6 +11,7 @@ import io.embeddedcluster.redis.internal.data.stream.StreamEntry;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
 import io.embeddedcluster.redis.internal.data.stream.StreamValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.data.stream.ConsumerGroup;
 import io.embeddedcluster.redis.internal.data.stream.GroupConsumer;
 import io.embeddedcluster.redis.internal.data.stream.StreamEffects;
@@ -9,6 +8,7 @@ import io.embeddedcluster.redis.internal.data.stream.StreamEntry;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
 import io.embeddedcluster.redis.internal.data.stream.StreamValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.Collection;
 import java.util.List;

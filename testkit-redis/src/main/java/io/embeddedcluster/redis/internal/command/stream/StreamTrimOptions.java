@@ -1,9 +1,9 @@
 package io.embeddedcluster.redis.internal.command.stream;
 
 import io.embeddedcluster.redis.internal.command.Call;
-import io.embeddedcluster.redis.internal.command.CommandException;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
 import io.embeddedcluster.redis.internal.data.stream.StreamTrim;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.Optional;
 
 /** Reads the options of {@code XADD} and {@code XTRIM} that remove old entries. */

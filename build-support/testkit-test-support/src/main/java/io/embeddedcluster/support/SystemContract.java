@@ -1,0 +1,242 @@
+package io.embeddedcluster.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Event;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.fault.RequestFaults;
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.World;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * What every system must do in a world. A system inherits these tests, and supplies a cluster and a client.
+ *
+ * @param <C> the handle of the system
+ */
+@Isolated // one test counts the threads of the JVM
+public abstract class SystemContract<C extends RunningCluster> {
+
+    private static final Duration SHORT = Duration.ofMillis(20);
+    private static final int FAULTS_OF_A_STORM = 10;
+    private static final int MOST_STORMS = 40;
+
+    /** A client that appends values to one list. It never sends a request again, and gives up within about a second. */
+    public interface Client extends AutoCloseable {
+
+        /** {@return whether the cluster has confirmed the value; if not, the list may or may not have it} */
+        boolean append(String value);
+
+        /** {@return all values of a cluster that has recovered} */
+        List<String> stored();
+
+        @Override
+        void close();
+    }
+
+    /** {@return a new cluster that loses no confirmed value under one fault at a time} */
+    protected abstract C start();
+
+    /** {@return a new client of a cluster} */
+    protected abstract Client connect(C cluster);
+
+    /** {@return the node to which the client sends its values at present} */
+    protected abstract ClusterNode receiver(C cluster);
+
+    /** {@return the requests with which the client appends values at a node} */
+    protected abstract RequestFaults<?> appends(C cluster, ClusterNode node);
+
+    @Test
+    final void eachKindOfAScheduleActsOrIsRefusedAndEachEventCanBeAwaited() {
+        try (C cluster = start();
+                Client client = connect(cluster)) {
+            for (FaultKind kind : FaultKind.values()) {
+                unlessRefused(() -> cluster.faults()
+                                .schedule(1)
+                                .inOrder(kind)
+                                .every(SHORT)
+                                .start())
+                        .ifPresent(schedule -> {
+                            work(cluster, client, kind + " is over", () -> !schedule.isActive());
+                            assertThat(schedule.timesFired())
+                                    .as("faults of the kind %s", kind)
+                                    .isOne();
+                        });
+            }
+            cluster.await().isRecovered();
+
+            assertThat(cluster.check().isValid()).isTrue();
+            assertThat(cluster.journal().entries())
+                    .allMatch(entry -> Event.ofKind(entry.kind()).matches().test(entry));
+        }
+    }
+
+    @Test
+    final void eachFaultOfARequestALinkOrADiskFiresOrIsRefused() {
+        List<BiFunction<C, ClusterNode, Fault>> faults = new ArrayList<>(List.of(
+                (cluster, node) -> cluster.faults().clients().to(node).latency(SHORT),
+                (cluster, node) -> cluster.faults().clients().to(node).cut(),
+                (cluster, node) -> cluster.faults().clients().from(node).blackHole(),
+                (cluster, node) -> cluster.faults().disk(node).once().crashAtWrite()));
+        Stream.<Function<RequestFaults<?>, Fault>>of(
+                        RequestFaults::record,
+                        RequestFaults::dropRequest,
+                        requests -> requests.delayRequest(SHORT),
+                        RequestFaults::hold,
+                        RequestFaults::deliverTwice,
+                        RequestFaults::reset,
+                        RequestFaults::dropResponse,
+                        requests -> requests.delayResponse(SHORT),
+                        RequestFaults::serveAndReset,
+                        RequestFaults::serveAndClose,
+                        RequestFaults::crash,
+                        RequestFaults::serveAndCrash)
+                .forEach(how -> faults.add(
+                        (cluster, node) -> how.apply(appends(cluster, node).once())));
+        try (C cluster = start();
+                Client client = connect(cluster)) {
+            for (BiFunction<C, ClusterNode, Fault> inject : faults) {
+                cluster.await().until("the cluster confirms a value", () -> client.append("between faults"));
+                // The receiver can change before the fault fires, so the fault follows it.
+                cluster.await()
+                        .until(
+                                "fault " + faults.indexOf(inject) + " has fired",
+                                () -> unlessRefused(() -> inject.apply(cluster, receiver(cluster)))
+                                        .map(fault -> {
+                                            client.append("under " + fault.description());
+                                            fault.close();
+                                            return fault.timesFired() > 0;
+                                        })
+                                        .orElse(true));
+                cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(ClusterNode::start);
+                cluster.await().isRecovered();
+            }
+            assertThat(cluster.check().isValid()).isTrue();
+        }
+    }
+
+    @Test
+    final void anEventEndsAFault() {
+        try (C cluster = start()) {
+            ClusterNode node = receiver(cluster);
+            Fault lag = cluster.faults().lag(node, SHORT).until(Event.ofKind("kill"));
+
+            node.kill();
+
+            cluster.await().until("the fault has ended", () -> !lag.isActive());
+            assertThatThrownBy(() -> cluster.await().atMost(SHORT).isRecovered())
+                    .isInstanceOf(ClusterStateException.class)
+                    .hasMessageContaining(node.name());
+        }
+    }
+
+    /** The planted bug: the application sends a value again if it got no confirmation. Its twin gives the value up. */
+    @Test
+    final void chaosFindsAPlantedBugAndPassesItsTwin(@TempDir Path folder) {
+        try (C cluster = start();
+                Client client = connect(cluster);
+                World world = World.of(cluster)) {
+            Effects<String> accepted = world.effects("accepted");
+            AtomicInteger numbers = new AtomicInteger();
+            Optional<Throwable> found = Optional.empty();
+            for (int seed = 1; seed <= MOST_STORMS && found.isEmpty(); seed++) {
+                try (Fault storm = world.faults().schedule(seed).every(SHORT).start()) {
+                    world.await().atMost(Duration.ofMinutes(2)).until("the storm is over", () -> {
+                        String value = Integer.toString(numbers.incrementAndGet());
+                        if (client.append("careful-" + value)) {
+                            accepted.add("careful-" + value);
+                        }
+                        if (!client.append("hasty-" + value)) {
+                            client.append("hasty-" + value);
+                        }
+                        return storm.timesFired() >= FAULTS_OF_A_STORM;
+                    });
+                }
+                Effects<String> ofTwin = world.effects("stored carefully " + seed);
+                Effects<String> ofBug = world.effects("stored hastily " + seed);
+                client.stored().forEach(value -> (value.startsWith("careful") ? ofTwin : ofBug).add(value));
+
+                ofTwin.check().happenedOnceFor(accepted);
+                found = Optional.ofNullable(
+                        catchThrowable(() -> ofBug.check().happenedOnceFor(world.effects("nothing"))));
+            }
+
+            assertThat(found.orElseThrow())
+                    .isInstanceOf(CheckFailedError.class)
+                    .hasMessageStartingWith("doubled-effect: \"hasty-");
+            assertThat(world.check().isValid()).isTrue();
+            world.report(folder.resolve("run.html"));
+            assertThat(folder.resolve("run.html"))
+                    .content(StandardCharsets.UTF_8)
+                    .contains("class=\"run\"");
+        }
+    }
+
+    @Test
+    final void nothingIsLeftAfterClose() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        C cluster = start();
+        try (cluster;
+                Client client = connect(cluster)) {
+            cluster.await().until("the cluster confirms a value", () -> client.append("first"));
+            Fault unusedStorm = cluster.faults().schedule(1).every(SHORT).start();
+        }
+
+        assertThat(cluster.nodes()).noneMatch(ClusterNode::isRunning).noneMatch(SystemContract::isListenedOn);
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(
+                        thread -> !before.contains(thread) && thread.getName().startsWith("embedded-cluster"));
+        assertThatThrownBy(() -> cluster.await().until("nothing", () -> false))
+                .isInstanceOf(ClusterStateException.class);
+    }
+
+    private static boolean isListenedOn(ClusterNode node) {
+        String[] address = node.address().split(":", 2);
+        try (Socket socket = new Socket(address[0], Integer.parseInt(address[1]))) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    private static void work(RunningCluster cluster, Client client, String what, BooleanSupplier isDone) {
+        cluster.await().until(what, () -> {
+            client.append("until " + what);
+            return isDone.getAsBoolean();
+        });
+    }
+
+    /** {@return the fault; empty if the cluster refuses it with a reason} */
+    private static Optional<Fault> unlessRefused(Supplier<Fault> injection) {
+        try {
+            return Optional.of(injection.get());
+        } catch (IllegalArgumentException | UnsupportedOperationException refusal) {
+            assertThat(refusal).hasMessageMatching("(?s).*(expected: |is not supported).*");
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.embeddedcluster;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import io.embeddedcluster.fault.Event;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.support.ModuleRules;
+import io.embeddedcluster.world.World;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The rules of every module for {@code testkit-runtime}, whose own tests cannot use this module. */
+class RuntimeArchitectureTest extends ModuleRules {
+
+    private static final List<String> LAYERS = List.of(
+            ".world.junit",
+            ".linearizability",
+            ".internal.junit.chaos",
+            ".internal.junit",
+            ".internal.junit.cluster",
+            ".internal.command",
+            ".internal.world",
+            ".internal.toxiproxy",
+            ".internal.report",
+            ".internal.fault",
+            ".internal.engine.process",
+            ".internal.engine.live",
+            ".internal.engine",
+            ".internal.queue",
+            ".internal.effect",
+            ".internal.history",
+            ".internal.raft",
+            ".internal.observer",
+            ".internal.passage",
+            ".internal.host.live",
+            ".internal.host.toxic",
+            ".internal.host",
+            ".internal.edge",
+            ".internal.config",
+            ".world",
+            ".fault",
+            ".internal.journal",
+            ".check",
+            ".history");
+
+    RuntimeArchitectureTest() {
+        super(Path.of("..", "..", "testkit-runtime"));
+    }
+
+    @Override
+    protected List<String> layers() {
+        return LAYERS;
+    }
+
+    /** The factory {@code World.of} knows its implementation. */
+    @Override
+    protected boolean isExempt(Dependency dependency) {
+        return dependency.getOriginClass().isEquivalentTo(World.class)
+                && dependency.getTargetClass().isEquivalentTo(JoinedWorld.class);
+    }
+
+    @Override
+    protected DescribedPredicate<JavaClass> nodeCode() {
+        return resideInAnyPackage("..internal.raft..", "..internal.passage..");
+    }
+
+    /** Beside the live host, these are child processes, programs, the JUnit extension, and the waits and files of a test. */
+    @Override
+    protected DescribedPredicate<JavaClass> mayUseTheSystem() {
+        return resideInAnyPackage(
+                        "..internal.host.live..",
+                        "..internal.engine.process",
+                        "..internal.command",
+                        "..internal.junit..",
+                        "..internal.world")
+                .or(belongToAnyOf(Polling.class, World.class))
+                .or(simpleName("Deadline"));
+    }
+
+    @Test
+    void anUnknownKindOfEventIsRefused() {
+        assertThatThrownBy(() -> Event.ofKind("raft-leader-electd"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("kind: raft-leader-electd (expected: one of ")
+                .hasMessageContaining(" raft-leader-elected,");
+    }
+}

@@ -1,0 +1,92 @@
+package io.embeddedcluster.all;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.command.WorldProgram;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The program as a script uses it. */
+@Timeout(120)
+class WorldProgramTest {
+
+    private record Result(int status, List<String> lines) {}
+
+    private static Result run(String arguments, String... commands) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                WorldProgram.class.getName()));
+        words.addAll(List.of(arguments.split(" ", -1)));
+        Process program = new ProcessBuilder(words).redirectErrorStream(true).start();
+        try {
+            try (Writer in = program.outputWriter(StandardCharsets.UTF_8)) {
+                for (String command : commands) {
+                    in.write(command + "\n");
+                }
+            }
+            List<String> lines =
+                    program.inputReader(StandardCharsets.UTF_8).lines().toList();
+            return new Result(program.waitFor(), lines);
+        } finally {
+            program.destroyForcibly();
+        }
+    }
+
+    @Test
+    void oneProgramRunsBothSystemsWithEffectsAndFindings() throws Exception {
+        Result result = run(
+                "start --history --seed 7 kafka --topic orders:1:1 redis --single",
+                "status",
+                "split broker-1 | redis-1",
+                "heal",
+                "produce orders a coat",
+                "effect accepted a coat",
+                "effect accepted a hat",
+                "effect shipped a coat",
+                "effects accepted",
+                "check-effects shipped once orders",
+                "check-effects shipped once effects=accepted",
+                "check-effects shipped twice orders",
+                "findings",
+                "link db nowhere",
+                "check");
+
+        int ready = result.lines().indexOf("ready");
+        assertThat(result.lines().subList(0, ready))
+                .map(line -> line.split("=", 2)[0])
+                .contains("bootstrap.servers", "redis.nodes", "toxiproxy.url", "seed");
+        List<String> answers = result.lines().stream()
+                .skip(ready)
+                .filter(line -> line.matches("(ok|error)\\b.*"))
+                .toList();
+        assertThat(answers.get(0)).isEqualTo("ok broker-1=up quorum-1=up redis-1=up faults=0");
+        assertThat(answers.subList(1, 9))
+                .allMatch(answer -> answer.startsWith("ok"))
+                .contains("ok 2");
+        assertThat(answers.get(9)).startsWith("error missing-effect: \"a hat\"");
+        assertThat(answers.get(10)).startsWith("error shipped twice orders (expected: check-effects ");
+        assertThat(answers.get(11)).startsWith("ok [").contains("missing-effect");
+        assertThat(answers.get(12)).startsWith("error ").contains("nowhere");
+        assertThat(answers.get(13)).startsWith("ok ");
+        assertThat(result.status()).isZero();
+    }
+
+    @Test
+    void startWithoutASystemNamesTheSystems() throws Exception {
+        Result result = run("start");
+
+        assertThat(result.lines().get(0))
+                .startsWith("systems: [] (expected: some of ")
+                .contains("kafka", "redis");
+        assertThat(result.status()).isEqualTo(2);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Checks the operations of ZooKeeper clients. Entry class: {@link io.embeddedcluster.internal.consistency.QuorumCheck}. Threading: one thread for
- * each check.
- */
-@NullMarked
-package io.embeddedcluster.internal.consistency;
-
-import org.jspecify.annotations.NullMarked;

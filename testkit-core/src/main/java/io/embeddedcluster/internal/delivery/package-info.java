@@ -1,7 +1,0 @@
-/**
- * Compares the operations of a history with the logs of the leaders. Entry classes: {@link io.embeddedcluster.internal.delivery.DeliveryCheck} and {@link io.embeddedcluster.internal.delivery.EffectCheck}. Threading: one thread for each check.
- */
-@NullMarked
-package io.embeddedcluster.internal.delivery;
-
-import org.jspecify.annotations.NullMarked;

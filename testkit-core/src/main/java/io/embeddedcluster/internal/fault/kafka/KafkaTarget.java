@@ -1,0 +1,50 @@
+package io.embeddedcluster.internal.fault.kafka;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.ChaosTarget;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+
+/** The part of a schedule that is the same for brokers and for an ensemble without brokers. */
+abstract class KafkaTarget extends ChaosTarget {
+
+    final KafkaNodes nodes;
+    final KafkaEngine kafka;
+
+    KafkaTarget(KafkaNodes nodes, KafkaEngine engine, ActiveFaults active, KafkaFaults faults) {
+        super(engine, active, faults, nodes::all);
+        this.nodes = nodes;
+        this.kafka = engine;
+    }
+
+    @Override
+    protected final void awaitRecovery() {
+        nodes.await("all nodes run, and all replicas are in sync", this::hasRecovered);
+    }
+
+    @Override
+    protected final boolean await(String what, Duration limit, BooleanSupplier condition) {
+        return nodes.await(what, limit, condition);
+    }
+
+    @Override
+    public final void restart(List<? extends ClusterNode> absent) {
+        nodes.restart(absent);
+    }
+
+    final Optional<ClusterNode> quorumLeader() {
+        return node(nodes.quorum(), kafka.ensemble().leader());
+    }
+
+    static Optional<ClusterNode> node(List<? extends ClusterNode> nodes, OptionalInt id) {
+        return nodes.stream()
+                .filter(node -> id.equals(OptionalInt.of(node.id())))
+                .<ClusterNode>map(node -> node)
+                .findFirst();
+    }
+}

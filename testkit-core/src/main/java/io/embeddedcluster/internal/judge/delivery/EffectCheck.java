@@ -1,0 +1,382 @@
+package io.embeddedcluster.internal.judge.delivery;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
+import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.judge.delivery.DeletedRecords.Deleted;
+import io.embeddedcluster.internal.judge.operation.Effect;
+import io.embeddedcluster.internal.judge.operation.PartitionId;
+import io.embeddedcluster.internal.judge.operation.Produced;
+import io.embeddedcluster.internal.kafka.record.LogRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Compares the effects of an application with the records of some topics. */
+public final class EffectCheck {
+
+    /** So many effects of a partition decide which groups may have had them. */
+    private static final int MAX_COMPARED_EFFECTS = 1_000;
+
+    private final EffectQuestion question;
+    private final Evidence evidence;
+    private final Collection<LeaderLog> logs;
+    private final long nowMicros;
+    private final Map<String, List<Effect>> effects = new LinkedHashMap<>();
+    private final EffectNames names;
+    private final Map<String, List<InputRecord>> records;
+    private final Deliveries deliveries;
+    private final DeletedRecords deleted;
+    private final Findings findings = new Findings();
+
+    private EffectCheck(EffectQuestion question, Evidence evidence, long nowMicros) {
+        this.question = question;
+        this.evidence = evidence;
+        this.logs = evidence.logs();
+        this.nowMicros = nowMicros;
+        evidence.all(Effect.class)
+                .filter(effect -> effect.list().equals(question.list()))
+                .forEach(effect -> effects.computeIfAbsent(effect.value(), first -> new ArrayList<>(1))
+                        .add(effect));
+        names = EffectNames.of(question, logs, effects.keySet());
+        records = names.records();
+        deliveries = new Deliveries(evidence);
+        deleted = new DeletedRecords(evidence, names);
+    }
+
+    /**
+     * Returns the reasons why the answer to a question is no, or unknown; the most serious first.
+     *
+     * @param evidence has the logs of the question's topics, and no others
+     */
+    public static List<Finding> of(
+            EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
+        EffectCheck check = new EffectCheck(question, evidence, nowMicros);
+        boolean areAllMatched = check.match();
+        if (question.guarantee() == Guarantee.IN_ORDER_PER_KEY) {
+            check.order();
+        } else if (areAllMatched) { // otherwise the test may name the effects in another way than this check does
+            check.missing();
+            check.missingOfDeleted();
+        }
+        if (question.guarantee() == Guarantee.EXACTLY_ONCE) {
+            check.doubled();
+        }
+        return check.findings.explainedBy(journal);
+    }
+
+    /** {@return whether each effect has a record} */
+    private boolean match() {
+        boolean areAllMatched = true;
+        for (List<Effect> same : effects.values()) {
+            Effect effect = same.get(0);
+            List<InputRecord> known = recordsOf(effect.value());
+            if (isAmbiguous(effect.value())) {
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(
+                                effect,
+                                "different records have this name: they have several keys or several values"
+                                        + " (expected: namedBy with a function that gives each record its own name)"));
+            } else if (known.stream().noneMatch(record -> record.fate().isValid())
+                    && !deleted.named(effect.value()).isEmpty()) {
+                matchDeleted(effect);
+            } else if (known.isEmpty() && deleted.mayBeReplaced(effect.value())) {
+                matchReplaced(same);
+            } else if (known.isEmpty()) {
+                areAllMatched = false;
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(
+                                effect,
+                                "no record of " + String.join(", ", question.topics()) + " has this name"
+                                        + whyNoRecord()));
+            } else if (known.stream().allMatch(record -> record.fate() == BatchFate.ABORTED)) {
+                findings.broken(FindingKind.ABORTED_EFFECT, () -> aborted(effect, known.get(0)));
+            } else if (known.stream().noneMatch(record -> record.fate().isValid())) {
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(effect, "the transaction of its record is still open"));
+            }
+        }
+        return areAllMatched;
+    }
+
+    private Story aborted(Effect effect, InputRecord record) {
+        Reason reason = deliveries.whyAborted(record, effect);
+        String text = had(effect) + " " + Story.at(effect.call()) + ", although its transaction was aborted: "
+                + reason.text();
+        return reason.addTo(story(record, effect, effect, text))
+                .decidedBy(evidence.abortOf(record.log(), record.offset()));
+    }
+
+    /** Copies of one record count as one. Only the test itself can say that records with different keys or values are one order. */
+    private boolean isAmbiguous(String name) {
+        if (question.naming().isPresent()
+                || recordsOf(name).size() + deleted.named(name).size() < 2) {
+            return false;
+        }
+        IntStream kept = recordsOf(name).stream()
+                .filter(record -> record.fate().isValid())
+                .mapToInt(InputRecord::contents);
+        return IntStream.concat(kept, validDeleted(name).mapToInt(Deleted::contents))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private Stream<Deleted> validDeleted(String name) {
+        return deleted.named(name).stream().filter(record -> record.fate().isValid());
+    }
+
+    /** Matches an effect that has no valid record in the logs, but has a deleted record. */
+    private void matchDeleted(Effect effect) {
+        List<Deleted> gone = deleted.named(effect.value());
+        if (gone.stream().allMatch(record -> record.fate() == BatchFate.ABORTED)
+                && recordsOf(effect.value()).stream().allMatch(record -> record.fate() == BatchFate.ABORTED)) {
+            findings.broken(
+                    FindingKind.ABORTED_EFFECT,
+                    () -> unmatched(
+                            effect,
+                            "its transaction was aborted: " + gone.get(0).story()));
+        } else if (validDeleted(effect.value()).findAny().isEmpty()) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> unmatched(
+                            effect,
+                            "the history does not show the end of its transaction: "
+                                    + gone.get(0).story()));
+        } else if (question.guarantee() == Guarantee.IN_ORDER_PER_KEY) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> unmatched(
+                            effect,
+                            "the check cannot order a deleted record: "
+                                    + gone.get(0).story()));
+        }
+    }
+
+    /** Only the history has the record. It cannot say whether several effects belong to several records. */
+    private void matchReplaced(List<Effect> same) {
+        if (question.guarantee() == Guarantee.IN_ORDER_PER_KEY
+                || (question.guarantee() == Guarantee.EXACTLY_ONCE && same.size() > 1)) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT, () -> unmatched(same.get(0), "compaction has removed its record"));
+        }
+    }
+
+    private String whyNoRecord() {
+        if (logs.stream().anyMatch(log -> log.mayBeGone(0) || log.hadUncleanElection())) {
+            return "; retention, compaction or an unclean election may have removed the record";
+        }
+        return records.keySet().stream()
+                .findFirst()
+                .map(name -> " (expected: a name such as " + RecordText.quoted(name)
+                        + "; namedBy changes how records are named)")
+                .orElse("");
+    }
+
+    private void doubled() {
+        effects.forEach((name, same) -> {
+            List<InputRecord> valid = recordsOf(name).stream()
+                    .filter(record -> record.fate().isValid())
+                    .toList();
+            if (same.size() < 2 || isAmbiguous(name)) {
+                return;
+            }
+            if (!valid.isEmpty()) {
+                findings.broken(FindingKind.DOUBLED_EFFECT, () -> doubled(same, valid));
+            } else {
+                validDeleted(name)
+                        .findFirst()
+                        .ifPresent(record -> findings.broken(
+                                FindingKind.DOUBLED_EFFECT,
+                                () -> Story.of(
+                                        record.write().partition(),
+                                        same.get(0).call(),
+                                        same.get(1).call(),
+                                        repeated(same) + "the reason is unknown, because the record was deleted")));
+            }
+        });
+    }
+
+    private Story doubled(List<Effect> same, List<InputRecord> valid) {
+        Effect first = same.get(0);
+        Effect second = same.get(1);
+        Reason reason = deliveries.whyTwice(valid, first, second);
+        return reason.addTo(story(valid.get(0), first, second, repeated(same) + reason.text()));
+    }
+
+    private static String repeated(List<Effect> same) {
+        String times = same.size() == 2 ? " twice, " : " " + same.size() + " times, first ";
+        return had(same.get(0)) + times + Story.at(same.get(0).call()) + " and "
+                + Story.at(same.get(1).call()) + ": ";
+    }
+
+    private void missing() {
+        records.forEach((name, same) -> {
+            if (!effects.containsKey(name)) {
+                same.stream()
+                        .filter(InputRecord::isDue)
+                        .findFirst()
+                        .ifPresent(record -> findings.broken(FindingKind.MISSING_EFFECT, () -> missing(name, record)));
+            }
+        });
+        for (LeaderLog log : logs) {
+            evidence.sends(log).stream()
+                    .filter(Send::isMissing)
+                    .forEach(send -> send.acknowledged().ifPresent(attempt -> lost(send, attempt)));
+        }
+    }
+
+    private void missingOfDeleted() {
+        deleted.gaps()
+                .forEach(gap -> findings.unknown(
+                        FindingKind.INCOMPLETE_HISTORY,
+                        () -> Story.of("", "", nowMicros, gap + ", so they may lack their effects")));
+        deleted.byName().forEach((name, same) -> {
+            if (!effects.containsKey(name) && recordsOf(name).stream().noneMatch(InputRecord::isDue)) {
+                same.stream()
+                        .filter(record -> record.fate() != BatchFate.ABORTED)
+                        .findFirst()
+                        .ifPresent(record -> missing(name, record));
+            }
+        });
+    }
+
+    private void missing(String name, Deleted record) {
+        Produced write = record.write();
+        Function<String, Story> story =
+                doubt -> Story.of(write.partition(), write.call(), write.call(), never(name) + record.story() + doubt);
+        if (record.mayBeReplaced()) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT, () -> story.apply("; compaction may have replaced it earlier"));
+        } else if (record.fate() == BatchFate.OPEN) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT, () -> story.apply("; its transaction may have been aborted"));
+        } else {
+            findings.broken(FindingKind.MISSING_EFFECT, () -> story.apply(""));
+        }
+    }
+
+    private Story missing(String name, InputRecord record) {
+        Reason reason = deliveries.whyNever(record, this::work);
+        return reason.addTo(Story.of(record.log().partition().toString(), "", nowMicros, never(name) + reason.text()));
+    }
+
+    private List<Deliveries.Work> work(PartitionId partition) {
+        return effects.values().stream()
+                .map(same -> same.get(0))
+                .filter(effect -> recordsOf(effect.value()).size() == 1)
+                .map(effect -> new Deliveries.Work(
+                        recordsOf(effect.value()).get(0), effect.call().beginMicros()))
+                .filter(work -> work.record().log().partition().equals(partition))
+                .limit(MAX_COMPARED_EFFECTS)
+                .toList();
+    }
+
+    /** The producer takes these records for written, so they count although no consumer can get them. */
+    private void lost(Send send, Produced attempt) {
+        String loss = "producer " + attempt.call().client() + " sent it to " + attempt.partition()
+                + ", but it is lost: " + send.reasonOfLoss(attempt);
+        List<LogRecord> sent = attempt.batch().records();
+        if (sent.isEmpty()) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> Story.of(
+                            attempt.partition(),
+                            attempt.call(),
+                            attempt.call(),
+                            "the history has not kept the contents of " + Story.of(attempt.batch())
+                                    + ", which may lack their effects: " + loss));
+        }
+        sent.stream()
+                .flatMap(record ->
+                        names.of(attempt.partition(), attempt.batch().producer().id(), record).stream())
+                .filter(name -> !effects.containsKey(name) && !records.containsKey(name))
+                .forEach(name -> findings.broken(
+                        FindingKind.MISSING_EFFECT,
+                        () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)
+                                .decidedBy(send.loss(attempt))));
+    }
+
+    /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
+    private void order() {
+        Map<List<Object>, Effect> furthest = new HashMap<>();
+        effects.forEach((name, same) -> {
+            Effect effect = same.get(0);
+            List<InputRecord> valid = recordsOf(name).stream()
+                    .filter(record -> record.fate().isValid())
+                    .toList();
+            if (isAmbiguous(name)) {
+                return;
+            }
+            if (valid.stream().map(EffectCheck::lane).distinct().count() > 1) {
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(effect, "records of several keys or partitions have this name"));
+            } else if (!valid.isEmpty()) {
+                InputRecord record = valid.get(0);
+                Effect ahead = furthest.get(lane(record));
+                if (ahead == null || firstValid(ahead).offset() < record.offset()) {
+                    furthest.put(lane(record), effect);
+                } else {
+                    findings.broken(FindingKind.REORDERED_EFFECT, () -> reordered(effect, record, ahead));
+                }
+            }
+        });
+    }
+
+    private static List<Object> lane(InputRecord record) {
+        return List.of(record.log().partition(), Optional.ofNullable(record.key()));
+    }
+
+    private InputRecord firstValid(Effect effect) {
+        return recordsOf(effect.value()).stream()
+                .filter(record -> record.fate().isValid())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Story reordered(Effect late, InputRecord record, Effect ahead) {
+        InputRecord later = firstValid(ahead);
+        return story(
+                record,
+                ahead,
+                late,
+                had(late) + " " + Story.at(late.call()) + ", after " + RecordText.quoted(ahead.value())
+                        + ", but its record comes first (" + record + ", before offset " + later.offset() + "): "
+                        + deliveries.whyReordered(record, later, late));
+    }
+
+    private List<InputRecord> recordsOf(String name) {
+        return records.getOrDefault(name, List.of());
+    }
+
+    private static String had(Effect effect) {
+        return RecordText.quoted(effect.value()) + " was " + effect.list();
+    }
+
+    private String never(String name) {
+        return RecordText.quoted(name) + " was never " + question.list() + ": ";
+    }
+
+    private static Story unmatched(Effect effect, String reason) {
+        return Story.of(
+                "", effect.call(), effect.call(), had(effect) + " " + Story.at(effect.call()) + ", but " + reason);
+    }
+
+    private static Story story(InputRecord record, Effect one, Effect other, String text) {
+        return Story.of(record.log().partition(), one.call(), other.call(), text);
+    }
+}

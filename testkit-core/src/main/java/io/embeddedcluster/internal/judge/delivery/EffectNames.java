@@ -1,0 +1,104 @@
+package io.embeddedcluster.internal.judge.delivery;
+
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
+import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.judge.operation.PartitionId;
+import io.embeddedcluster.internal.kafka.record.LogRecord;
+import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the name by which an effect refers to its record. */
+final class EffectNames {
+
+    private final EffectQuestion.Naming naming;
+
+    private final Map<String, List<InputRecord>> records = new LinkedHashMap<>();
+
+    private EffectNames(EffectQuestion.Naming naming, Collection<LeaderLog> logs) {
+        this.naming = naming;
+        logs.forEach(log -> forEach(
+                log,
+                (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1))
+                        .add(record)));
+    }
+
+    /** Without a rule of the test, the name is the value of a record. It is the key if more effects match keys than values. */
+    static EffectNames of(EffectQuestion question, Collection<LeaderLog> logs, Set<String> effects) {
+        if (question.naming().isPresent()) {
+            return new EffectNames(
+                    (topic, partition, record) -> question.naming()
+                            .get()
+                            .effectOf(topic, partition, record)
+                            .map(RecordText::of),
+                    logs);
+        }
+        EffectNames values = by(StoredRecord::value, logs);
+        long matches = values.matches(effects);
+        if (matches == effects.size()) {
+            return values;
+        }
+        EffectNames keys = by(StoredRecord::key, logs);
+        return keys.matches(effects) > matches ? keys : values;
+    }
+
+    private static EffectNames by(Function<StoredRecord, @Nullable ByteBuffer> part, Collection<LeaderLog> logs) {
+        return new EffectNames(
+                (topic, partition, record) ->
+                        Optional.ofNullable(part.apply(record)).map(RecordText::of),
+                logs);
+    }
+
+    private long matches(Set<String> effects) {
+        return effects.stream().filter(records::containsKey).count();
+    }
+
+    /** {@return the records with each name, in the order of their logs} */
+    Map<String, List<InputRecord>> records() {
+        return records;
+    }
+
+    private void forEach(LeaderLog log, BiConsumer<String, InputRecord> action) {
+        for (int i = 0; i < log.size(); i++) {
+            int index = i;
+            if (log.fate(index) != BatchFate.MARKER) {
+                RecordBatch batch = log.batch(index);
+                batch.records()
+                        .forEach(record -> of(log.partition(), batch.producerId(), record)
+                                .ifPresent(name -> action.accept(
+                                        name,
+                                        new InputRecord(
+                                                log,
+                                                index,
+                                                record.offset(),
+                                                record.key() == null ? null : RecordText.of(record.key()),
+                                                record.checksum()))));
+            }
+        }
+    }
+
+    /** {@return the name of a record's effect; empty if the record should have no effect} */
+    Optional<String> of(PartitionId partition, long producerId, LogRecord record) {
+        return naming.effectOf(
+                partition.topic(),
+                partition.partition(),
+                new StoredRecord(
+                        record.offset(),
+                        record.timestamp(),
+                        producerId,
+                        record.key(),
+                        record.value(),
+                        StoredRecord.Visibility.VISIBLE));
+    }
+}

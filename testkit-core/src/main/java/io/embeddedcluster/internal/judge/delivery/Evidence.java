@@ -1,0 +1,100 @@
+package io.embeddedcluster.internal.judge.delivery;
+
+import io.embeddedcluster.internal.judge.operation.Call;
+import io.embeddedcluster.internal.judge.operation.Fetched;
+import io.embeddedcluster.internal.judge.operation.KafkaOperation;
+import io.embeddedcluster.internal.judge.operation.PartitionId;
+import io.embeddedcluster.internal.judge.operation.Produced;
+import io.embeddedcluster.internal.judge.operation.ProducerEpoch;
+import io.embeddedcluster.internal.judge.operation.TransactionEnded;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The operations of a history by their type, and the logs to compare them with. Each list is sorted by the beginning of the operations. */
+public final class Evidence {
+
+    private final List<KafkaOperation> operations;
+    private final Map<PartitionId, LeaderLog> logs = new LinkedHashMap<>();
+    private final Map<PartitionId, List<Produced>> writes;
+    private final Map<PartitionId, List<Fetched>> reads;
+    private final Map<ProducerEpoch, List<TransactionEnded>> endings;
+    private final Map<PartitionId, List<Send>> sends = new HashMap<>();
+    private final boolean mayCoordinatorsHaveLost;
+
+    /**
+     * Sorts the operations.
+     *
+     * @param operations sorted by their beginning
+     * @param logs the logs to check; operations on other partitions are left out
+     * @param mayCoordinatorsHaveLost whether a topic of the coordinators had an unclean election
+     */
+    public Evidence(List<KafkaOperation> operations, List<LeaderLog> logs, boolean mayCoordinatorsHaveLost) {
+        this.operations = operations;
+        logs.forEach(log -> this.logs.put(log.partition(), log));
+        this.mayCoordinatorsHaveLost = mayCoordinatorsHaveLost;
+        writes = grouped(Produced.class, Produced::partition);
+        reads = grouped(Fetched.class, Fetched::partition);
+        endings = grouped(TransactionEnded.class, TransactionEnded::producer);
+    }
+
+    <T extends KafkaOperation, K> Map<K, List<T>> grouped(Class<T> type, Function<T, K> key) {
+        return all(type).collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    <T extends KafkaOperation> Stream<T> all(Class<T> type) {
+        return operations.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    Collection<LeaderLog> logs() {
+        return logs.values();
+    }
+
+    Optional<LeaderLog> log(PartitionId partition) {
+        return Optional.ofNullable(logs.get(partition));
+    }
+
+    List<Produced> writes(PartitionId partition) {
+        return writes.getOrDefault(partition, List.of());
+    }
+
+    List<Send> sends(LeaderLog log) {
+        return sends.computeIfAbsent(log.partition(), partition -> Send.allOf(writes(partition), log));
+    }
+
+    /** {@return the request that has written the record at this offset} */
+    Optional<Produced> writeAt(LeaderLog log, long offset) {
+        long baseOffset = log.batch(log.indexFrom(offset)).baseOffset();
+        return writes(log.partition()).stream()
+                .filter(write -> write.offset() == baseOffset && log.has(write))
+                .findFirst();
+    }
+
+    /** {@return the abort of the transaction that has the record at this offset; empty if the history does not have its write} */
+    Optional<Decision> abortOf(LeaderLog log, long offset) {
+        return writeAt(log, offset).map(write -> Decision.abort(write.batch().producer(), write.call()));
+    }
+
+    List<Fetched> reads(PartitionId partition) {
+        return reads.getOrDefault(partition, List.of());
+    }
+
+    /** {@return the acknowledged end of the transaction that an answered request belongs to; empty if its first end got no such answer} */
+    Optional<TransactionEnded> endOfTransaction(ProducerEpoch producer, Call part) {
+        List<TransactionEnded> ends = endings.getOrDefault(producer, List.of());
+        int index = Search.firstIndex(ends, end -> end.call().beginMicros() > part.lastMicros());
+        return part.isOk() && index < ends.size()
+                ? Optional.of(ends.get(index)).filter(end -> end.call().isOk())
+                : Optional.empty();
+    }
+
+    boolean mayCoordinatorsHaveLost() {
+        return mayCoordinatorsHaveLost;
+    }
+}

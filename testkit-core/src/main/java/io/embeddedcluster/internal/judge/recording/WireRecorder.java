@@ -1,0 +1,94 @@
+package io.embeddedcluster.internal.judge.recording;
+
+import io.embeddedcluster.internal.judge.operation.Call;
+import io.embeddedcluster.internal.judge.operation.KafkaOperation;
+import io.embeddedcluster.internal.judge.operation.ProducerEpoch;
+import io.embeddedcluster.internal.judge.operation.Sender;
+import io.embeddedcluster.internal.judge.operation.TransactionEnded;
+import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.server.Exchange;
+import io.embeddedcluster.internal.kafka.server.ExchangeObserver;
+import io.embeddedcluster.internal.kafka.server.RequestContext;
+import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.EndTxnRequest;
+import io.embeddedcluster.internal.kafka.wire.message.EndTxnResponse;
+import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
+import io.embeddedcluster.internal.kafka.wire.message.JoinGroupRequest;
+import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
+import io.embeddedcluster.internal.kafka.wire.message.OffsetCommitRequest;
+import io.embeddedcluster.internal.kafka.wire.message.OffsetFetchRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
+import io.embeddedcluster.internal.kafka.wire.message.SyncGroupRequest;
+import io.embeddedcluster.internal.kafka.wire.message.TxnOffsetCommitRequest;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Records the requests of one run of a broker: produce, fetch, offsets, membership and the ends of transactions. Threading: its event loop. */
+public final class WireRecorder implements ExchangeObserver {
+
+    private final Recording recording;
+    private final String node;
+    private final Supplier<MetadataImage> image;
+    private @Nullable Positions positions;
+
+    /**
+     * Makes the recorder of a broker.
+     *
+     * @param image returns the broker's newest metadata
+     */
+    public WireRecorder(Recording recording, String node, Supplier<MetadataImage> image) {
+        this.recording = recording;
+        this.node = node;
+        this.image = image;
+    }
+
+    @Override
+    public Exchange begin(RequestContext sender, WireMessage request) {
+        return recording.isOn() ? begin(new Sender(sender.clientId(), sender.peer(), node), request) : Exchange.NONE;
+    }
+
+    /** The messages are generated classes, so they cannot have a method for this. */
+    private Exchange begin(Sender sender, WireMessage request) {
+        Arrival arrival = new Arrival(recording, Call.begun(sender, recording.tick()), image.get());
+        if (request instanceof ProduceRequest produce) {
+            return new ProduceExchange(arrival, produce);
+        } else if (request instanceof FetchRequest fetch) {
+            return new FetchExchange(arrival, fetch, positions());
+        } else if (request instanceof OffsetCommitRequest commit) {
+            return OffsetExchanges.commit(arrival, commit, image);
+        } else if (request instanceof TxnOffsetCommitRequest commit) {
+            return OffsetExchanges.commit(arrival, commit, image);
+        } else if (request instanceof OffsetFetchRequest read) {
+            return OffsetExchanges.read(arrival, read);
+        } else if (request instanceof JoinGroupRequest join) {
+            return MemberExchanges.join(arrival, join);
+        } else if (request instanceof SyncGroupRequest sync) {
+            return MemberExchanges.sync(arrival, sync);
+        } else if (request instanceof LeaveGroupRequest leave) {
+            return MemberExchanges.leave(arrival, leave);
+        } else if (request instanceof ConsumerGroupHeartbeatRequest heartbeat) {
+            return MemberExchanges.heartbeat(arrival, heartbeat);
+        } else if (request instanceof EndTxnRequest end) {
+            return endOfTransaction(arrival, end);
+        }
+        return Exchange.NONE;
+    }
+
+    private Positions positions() {
+        if (positions == null) {
+            positions = new Positions();
+        }
+        return positions;
+    }
+
+    private static Exchange endOfTransaction(Arrival arrival, EndTxnRequest request) {
+        ProducerEpoch producer = new ProducerEpoch(request.producerId(), request.producerEpoch());
+        Function<Call, List<KafkaOperation>> operations =
+                call -> List.of(new TransactionEnded(call, request.transactionalId(), producer, request.committed()));
+        arrival.begin(operations.apply(arrival.call()));
+        return response -> arrival.end(operations.apply(arrival.answered(((EndTxnResponse) response).errorCode())));
+    }
+}

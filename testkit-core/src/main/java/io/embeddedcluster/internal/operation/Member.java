@@ -1,9 +1,0 @@
-package io.embeddedcluster.internal.operation;
-
-/**
- * A member of a consumer group.
- *
- * @param id the member id; empty if the member has none yet
- * @param isStatic whether the request names a {@code group.instance.id}
- */
-public record Member(String group, String id, boolean isStatic) {}

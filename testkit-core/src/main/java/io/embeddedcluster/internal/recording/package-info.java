@@ -1,7 +1,0 @@
-/**
- * Turns the requests and responses of brokers and quorum nodes into the operations of a history. Entry classes: {@link io.embeddedcluster.internal.recording.WireRecorder} for each broker, {@link io.embeddedcluster.internal.recording.QuorumRecorder} for each connection to a quorum node, and {@link io.embeddedcluster.internal.recording.Recording} for the cluster. Threading: as each class says.
- */
-@NullMarked
-package io.embeddedcluster.internal.recording;
-
-import org.jspecify.annotations.NullMarked;

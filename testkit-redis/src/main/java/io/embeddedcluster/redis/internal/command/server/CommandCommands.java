@@ -1,0 +1,129 @@
+package io.embeddedcluster.redis.internal.command.server;
+
+import io.embeddedcluster.redis.internal.command.Call;
+import io.embeddedcluster.redis.internal.command.CommandSpec;
+import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.Reply;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * {@code COMMAND}, which tells clients where the keys of each command are.
+ *
+ * <p>Not modelled: categories of access, tips, key specifications, and {@code COMMAND DOCS}.
+ */
+public final class CommandCommands {
+
+    private static final String[] READER = {"loading", "stale"};
+
+    /** The order in which Redis names the flags of a command. */
+    private static final List<String> FLAGS = List.of(
+            "write",
+            "readonly",
+            "denyoom",
+            "module",
+            "admin",
+            "pubsub",
+            "noscript",
+            "blocking",
+            "loading",
+            "stale",
+            "skip_monitor",
+            "skip_slowlog",
+            "asking",
+            "fast",
+            "no_auth",
+            "may_replicate",
+            "no_mandatory_keys",
+            "no_async_loading",
+            "no_multi",
+            "movablekeys",
+            "allow_busy");
+
+    private final CommandTable table;
+
+    /** @param table of all commands of the server */
+    public CommandCommands(CommandTable table) {
+        this.table = table;
+    }
+
+    /** Adds the commands. */
+    public void addTo(CommandTable others) {
+        others.add(CommandSpec.keyless("command", -1, READER), call -> describeAll());
+        others.add(CommandSpec.keyless("command|count", 2, READER), call -> Reply.of(names().size()));
+        others.add(CommandSpec.keyless("command|getkeys", -3, READER), this::findKeys);
+        others.add(
+                CommandSpec.keyless("command|info", -2, READER),
+                call -> call.count() == 2
+                        ? describeAll()
+                        : Reply.of(call.argumentsFrom(2).stream()
+                                .map(name -> describe(name.text()))
+                                .toList()));
+        others.add(CommandSpec.keyless("command|list", -2, READER), this::list);
+    }
+
+    /** {@return the names of all commands, without their subcommands} */
+    private Set<String> names() {
+        Set<String> names = new TreeSet<>();
+        table.all().forEach(entry -> names.add(entry.spec().name().split("\\|", 2)[0]));
+        return names;
+    }
+
+    private Reply describeAll() {
+        return Reply.of(names().stream().map(this::describe).toList());
+    }
+
+    private Reply describe(String name) {
+        Collection<CommandTable.Entry> subcommands = table.subcommands(name);
+        Optional<CommandSpec> own = table.find(name).map(CommandTable.Entry::spec);
+        if (own.isEmpty() && subcommands.isEmpty()) {
+            return Reply.NULL;
+        }
+        CommandSpec spec = own.orElseGet(() -> CommandSpec.keyless(name, -2));
+        return Reply.array(
+                Reply.of(spec.name()),
+                Reply.of(spec.arity()),
+                Reply.set(spec.flags().stream()
+                        .sorted(Comparator.comparing(FLAGS::indexOf))
+                        .map(Reply.Status::new)
+                        .toList()),
+                Reply.of(spec.firstKey()),
+                Reply.of(spec.lastKey()),
+                Reply.of(spec.keyStep()),
+                Reply.set(List.of()),
+                Reply.array(),
+                Reply.array(),
+                Reply.of(subcommands.stream()
+                        .map(entry -> describe(entry.spec().name()))
+                        .toList()));
+    }
+
+    private Reply findKeys(Call call) {
+        List<Bytes> request = call.argumentsFrom(2);
+        CommandTable.Entry entry =
+                table.search(request).orElseThrow(() -> new CommandException("ERR Invalid command specified"));
+        List<Bytes> keys = entry.keys().apply(request);
+        boolean takesKeys = entry.spec().firstKey() > 0 || entry.spec().flags().contains("movablekeys");
+        if (takesKeys && !entry.spec().accepts(request.size())) {
+            throw new CommandException("ERR Invalid number of arguments specified for command");
+        }
+        if (keys.isEmpty()) {
+            throw new CommandException("ERR The command has no key arguments");
+        }
+        return Reply.of(keys.stream().map(Reply::of).toList());
+    }
+
+    private Reply list(Call call) {
+        if (call.count() > 2) {
+            throw CommandException.syntax();
+        }
+        return Reply.of(
+                table.all().stream().map(entry -> Reply.of(entry.spec().name())).toList());
+    }
+}

@@ -1,0 +1,94 @@
+package io.embeddedcluster.redis.internal.command.server;
+
+import io.embeddedcluster.redis.internal.command.Call;
+import io.embeddedcluster.redis.internal.command.CommandSpec;
+import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.command.Parameter;
+import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.Reply;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The commands that read and change the configuration. */
+public final class ConfigCommands {
+
+    private final Settings settings;
+
+    /** @param settings of the server */
+    public ConfigCommands(Settings settings) {
+        this.settings = settings;
+    }
+
+    /** Adds the commands. */
+    public void addTo(CommandTable table) {
+        String[] flags = {"admin", "noscript", "loading", "stale"};
+        table.add(CommandSpec.keyless("config|get", -3, flags), this::get);
+        table.add(CommandSpec.keyless("config|set", -4, flags), this::set);
+        table.add(CommandSpec.keyless("config|resetstat", 2, flags), call -> Reply.OK);
+        table.add(CommandSpec.keyless("config|rewrite", 2, flags), call -> {
+            throw new CommandException("ERR The server is running without a config file");
+        });
+    }
+
+    private Reply get(Call call) {
+        Map<String, String> found = new LinkedHashMap<>();
+        for (Bytes wanted : call.argumentsFrom(2)) {
+            String name = wanted.text();
+            settings.find(name)
+                    .ifPresentOrElse(
+                            parameter -> found.put(name, settings.text(parameter.name())),
+                            () -> settings.all().stream()
+                                    .filter(parameter -> matches(name, parameter.name()))
+                                    .forEach(
+                                            parameter -> found.put(parameter.name(), settings.text(parameter.name()))));
+        }
+        List<Reply> reply = new ArrayList<>();
+        found.forEach((name, value) -> reply.addAll(List.of(Reply.of(name), Reply.of(value))));
+        return Reply.map(reply);
+    }
+
+    private static boolean matches(String pattern, String name) {
+        String expression = Pattern.quote(pattern.toLowerCase(Locale.ROOT))
+                .replace("*", "\\E.*\\Q")
+                .replace("?", "\\E.\\Q");
+        return name.matches(expression);
+    }
+
+    private Reply set(Call call) {
+        if (call.count() % 2 == 1) {
+            throw CommandException.syntax();
+        }
+        Map<Parameter, String> wanted = new LinkedHashMap<>();
+        for (int i = 2; i < call.count(); i += 2) {
+            String name = call.argument(i).text();
+            Parameter parameter = settings.find(name)
+                    .orElseThrow(() -> new CommandException(
+                            "ERR Unknown option or number of arguments for CONFIG SET - '" + name + "'"));
+            if (parameter.isImmutable()) {
+                throw failure(name, "can't set immutable config");
+            }
+            if (wanted.put(parameter, call.argument(i + 1).text()) != null) {
+                throw failure(name, "duplicate parameter");
+            }
+        }
+        wanted.forEach((parameter, value) -> {
+            String problem = parameter.problemOf(value);
+            if (!problem.isEmpty()) {
+                throw failure(parameter.name(), problem);
+            }
+        });
+        wanted.forEach(settings::set);
+        settings.tellListeners();
+        return Reply.OK;
+    }
+
+    private static CommandException failure(String name, String problem) {
+        return new CommandException("ERR CONFIG SET failed (possibly related to argument '" + name + "') - " + problem);
+    }
+}

@@ -1,0 +1,200 @@
+package io.embeddedcluster.redis.internal.real;
+
+import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.engine.process.PauseSignals;
+import io.embeddedcluster.internal.engine.process.ProcessNodes;
+import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.redis.internal.check.LossStory;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.redis.internal.engine.Topology;
+import io.embeddedcluster.redis.internal.node.ServerRole;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Runs processes of a real Redis or Valkey, each behind a node. So faults of links and requests reach them, also between two servers.
+ *
+ * <p>Threading: any thread but an event loop.
+ */
+public final class RealRedisEngine extends ServersEngine {
+
+    private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(2);
+
+    private final ProcessNodes processes;
+    private final ServerPlan plan;
+    private final List<ServerPorts> ports = new CopyOnWriteArrayList<>();
+    private final List<RealServer> servers = new CopyOnWriteArrayList<>();
+    private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
+
+    private RealRedisEngine(ProcessNodes processes, ServerPlan plan) {
+        super(processes.live());
+        this.processes = processes;
+        this.plan = plan;
+    }
+
+    /**
+     * Starts the servers, and returns when they serve all keys and the replicas have their data.
+     *
+     * @throws EngineException if a process ends or does not answer in time; the message has its last lines
+     */
+    public static RealRedisEngine start(Path program, ServerPlan plan) {
+        RealRedisEngine engine = new RealRedisEngine(new ProcessNodes(LiveNodes.seedFor(plan.seed())), plan);
+        engine.processes.orClose(() -> engine.boot(program));
+        return engine;
+    }
+
+    private void boot(Path program) {
+        LiveNodes live = processes.live();
+        Callers callers = new Callers(ports);
+        for (int number = 1; number <= plan.serverCount(); number++) {
+            int index = number - 1;
+            NodeName name = NodeName.of("redis", number);
+            NodeSlot<RealServerNode> slot =
+                    processes.add(name, 0, host -> new RealServerNode(host, processes, ports.get(index), ports));
+            ports.add(new ServerPorts(
+                    name,
+                    slot.address().getPort(),
+                    live.openProgramPort(callers),
+                    live.openProgramPort(callers),
+                    processes.reservePort(name),
+                    processes.reservePort(name)));
+            servers.add(new RealServer(slot, ports.get(index), plan, new PortTranslation(ports)));
+            nodes.add(new SlotControl(number, slot));
+        }
+        ServerFiles files = new ServerFiles(plan, ports, processes.children());
+        for (int index = 0; index < ports.size(); index++) {
+            processes.define(
+                    ports.get(index).name(),
+                    List.of(program.toString(), files.write(index).toString()),
+                    Process::destroy);
+        }
+        processes.start(() -> "");
+        live.await("all servers serve their keys, and all replicas have their data", this::hasRecovered);
+        live.markUp();
+    }
+
+    @Override
+    public String name() {
+        return RedisProgram.REAL;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        Set<Capability> capabilities = new HashSet<>(List.of(
+                NodeCapability.KILL,
+                NodeCapability.SHUTDOWN,
+                NodeCapability.RESTART,
+                NodeCapability.LINK_FAULTS,
+                NodeCapability.REQUEST_FAULTS,
+                NodeCapability.CHECK));
+        if (PauseSignals.areAvailable()) {
+            capabilities.add(NodeCapability.PAUSE);
+        }
+        return capabilities;
+    }
+
+    /** Redis has no annotation that skips a test, so the message names only the engine. */
+    @Override
+    public void require(Capability capability, String what) {
+        if (!capabilities().contains(capability)) {
+            throw unsupported(what);
+        }
+    }
+
+    private UnsupportedOperationException unsupported(String what) {
+        return new UnsupportedOperationException(
+                what + " is not supported by engine " + name() + " (expected: engine embedded)");
+    }
+
+    @Override
+    public List<NodeControl> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    @Override
+    public boolean isCluster() {
+        return plan.isCluster();
+    }
+
+    @Override
+    public Topology topology() {
+        return new Topology(List.copyOf(servers));
+    }
+
+    @Override
+    public Disturbance freezeTopology(String node) {
+        throw unsupported("a frozen topology");
+    }
+
+    @Override
+    public List<LossStory> lostWrites() {
+        throw unsupported("a list of lost writes");
+    }
+
+    /** Compares each replica with its master, when both have stood at the same offset during the comparison. */
+    @Override
+    public CheckResult check() {
+        List<Anomaly> anomalies = new ArrayList<>();
+        processes
+                .live()
+                .defects()
+                .forEach(defect -> anomalies.add(new Anomaly("defect", "the testkit itself failed: " + defect)));
+        int comparedCount = 0;
+        for (RealServer master : servers) {
+            for (int number : topology().replicasOf(master.address())) {
+                RealServer replica = servers.get(number - 1);
+                Optional<Boolean> isEqual = Polling.ask(
+                        replica.slot().name() + " has caught up",
+                        CATCH_UP_LIMIT,
+                        () -> compare(master, replica),
+                        Optional::isPresent);
+                comparedCount += isEqual.isPresent() ? 1 : 0;
+                if (!isEqual.orElse(true)) {
+                    anomalies.add(new Anomaly(
+                            "diverged-replica",
+                            replica.slot().name() + " has caught up with its master "
+                                    + master.slot().name() + ", but has other data"));
+                }
+            }
+        }
+        return new CheckResult(
+                anomalies,
+                comparedCount + " replicas were compared with their masters; engine " + name()
+                        + " does not look for lost writes");
+    }
+
+    /** A key that expires during the comparison moves the offset, so it cannot count as a difference. */
+    private static Optional<Boolean> compare(RealServer master, RealServer replica) {
+        Optional<Long> before = offset(master);
+        boolean hasCaughtUp = before.isPresent() && before.equals(offset(replica));
+        Optional<String> original = master.ask("DEBUG", "DIGEST");
+        Optional<String> copy = replica.ask("DEBUG", "DIGEST");
+        return hasCaughtUp && original.isPresent() && copy.isPresent() && before.equals(offset(master))
+                ? Optional.of(original.equals(copy))
+                : Optional.empty();
+    }
+
+    private static Optional<Long> offset(RealServer server) {
+        return server.role().filter(ServerRole::hasData).map(ServerRole::offset);
+    }
+
+    @Override
+    protected void closeNodes() {
+        processes.close();
+    }
+}

@@ -1,0 +1,134 @@
+package io.embeddedcluster.redis.internal.real;
+
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.engine.process.Frames;
+import io.embeddedcluster.internal.engine.process.ProcessNodes;
+import io.embeddedcluster.redis.internal.engine.Topology;
+import io.embeddedcluster.redis.internal.node.ServerRole;
+import io.embeddedcluster.redis.internal.slots.SlotOwner;
+import io.embeddedcluster.redis.internal.slots.SlotRange;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Asks one real server directly, past all faults. Threading: any thread but an event loop. */
+record RealServer(NodeSlot<RealServerNode> slot, ServerPorts ports, ServerPlan plan, PortTranslation translation)
+        implements Topology.Server {
+
+    private static final int ANSWER_MILLIS = 5_000;
+
+    /** The columns of {@code CLUSTER NODES}. */
+    private static final int ADDRESS = 1;
+
+    private static final int FLAGS = 2;
+    private static final int EPOCH = 6;
+    private static final int FIRST_SLOTS = 8;
+
+    /** {@return the reply with the ports for clients; empty if the server is down or paused, or ends meanwhile} */
+    Optional<String> ask(String... request) {
+        if (!ProcessNodes.isReady(slot)) {
+            return Optional.empty();
+        }
+        try (Socket socket = new Socket(InetAddress.getAllByName(LiveNodes.ADDRESS)[0], ports.process())) {
+            socket.setSoTimeout(ANSWER_MILLIS);
+            if (plan.password().isPresent()) {
+                exchange(socket, "AUTH", plan.password().get());
+            }
+            return Optional.of(translation.forClient(exchange(socket, request)));
+        } catch (IOException hasEnded) {
+            return Optional.empty();
+        }
+    }
+
+    private static String exchange(Socket socket, String... request) throws IOException {
+        Channels.newChannel(socket.getOutputStream())
+                .write(RedisConversation.encode(
+                        Stream.of(request).map(Bytes::of).toList()));
+        Frames replies = new ReplyFrames();
+        byte[] piece = new byte[8_192];
+        for (int length = socket.getInputStream().read(piece);
+                length >= 0;
+                length = socket.getInputStream().read(piece)) {
+            replies.add(ByteBuffer.wrap(piece, 0, length));
+            Optional<ByteBuffer> reply = replies.next();
+            if (reply.isPresent()) {
+                return StandardCharsets.UTF_8.decode(reply.get()).toString();
+            }
+        }
+        throw new EOFException();
+    }
+
+    private static String field(String info, String name) {
+        return info.lines()
+                .filter(line -> line.startsWith(name + ":"))
+                .findFirst()
+                .map(line -> line.substring(name.length() + 1))
+                .orElse("");
+    }
+
+    @Override
+    public Optional<ServerRole> role() {
+        return ask("INFO", "replication", "persistence")
+                .filter(info -> !info.startsWith("-"))
+                .map(info -> {
+                    boolean isMaster = field(info, "role").equals("master");
+                    boolean isLoaded = field(info, "loading").equals("0");
+                    boolean isOk = isLoaded
+                            && (!plan.isCluster()
+                                    || field(ask("CLUSTER", "INFO").orElse(""), "cluster_state")
+                                            .equals("ok"));
+                    List<SlotRange> claimed = nodes().filter(
+                                    node -> node.get(FLAGS).contains("myself"))
+                            .flatMap(RealServer::slots)
+                            .toList();
+                    return new ServerRole(
+                            isMaster
+                                    ? Optional.empty()
+                                    : Optional.of(field(info, "master_host") + ":" + field(info, "master_port")),
+                            isLoaded
+                                    && (isMaster
+                                            || field(info, "master_link_status").equals("up")),
+                            Long.parseLong(field(info, isMaster ? "master_repl_offset" : "slave_repl_offset")),
+                            isOk,
+                            !isMaster || !isOk ? List.of() : plan.isCluster() ? claimed : List.of(SlotRange.ALL),
+                            claimed);
+                });
+    }
+
+    @Override
+    public Optional<SlotOwner> ownerOf(int number) {
+        if (!plan.isCluster()) {
+            return role().map(role -> new SlotOwner(role.master().orElse(address()), 0));
+        }
+        return nodes().filter(node -> slots(node).anyMatch(range -> range.from() <= number && number <= range.to()))
+                .findFirst()
+                .map(node -> new SlotOwner(node.get(ADDRESS).split("@", 2)[0], Long.parseLong(node.get(EPOCH))));
+    }
+
+    private Stream<List<String>> nodes() {
+        return !plan.isCluster()
+                ? Stream.empty()
+                : ask("CLUSTER", "NODES").stream()
+                        .flatMap(String::lines)
+                        .filter(line -> line.contains("@"))
+                        .map(line -> List.of(line.split(" ", -1)));
+    }
+
+    /** Leaves out the slots that are moving, which stand in square brackets. */
+    private static Stream<SlotRange> slots(List<String> node) {
+        return node.stream()
+                .skip(FIRST_SLOTS)
+                .filter(range -> !range.startsWith("["))
+                .map(range -> range.split("-", 2))
+                .map(ends -> new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])));
+    }
+}

@@ -1,0 +1,65 @@
+package io.embeddedcluster.redis.internal.real;
+
+import io.embeddedcluster.internal.engine.live.JoinedStreams;
+import io.embeddedcluster.internal.engine.process.Conversation;
+import io.embeddedcluster.internal.engine.process.ProcessNode;
+import io.embeddedcluster.internal.engine.process.ProcessNodes;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Network;
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.history.WriteLedger;
+import io.embeddedcluster.redis.internal.node.NodeSetup;
+import io.embeddedcluster.redis.internal.node.RedisNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The node in front of one real Redis server. Threading: the event loop of the node. */
+final class RealServerNode extends ProcessNode {
+
+    private final Host host;
+    private final ServerPorts own;
+    private final List<ServerPorts> servers;
+
+    /** This server never starts. It only knows which arguments of a command are keys. */
+    private final RedisNode commands;
+
+    RealServerNode(Host host, ProcessNodes processes, ServerPorts own, List<ServerPorts> servers) {
+        super(host, processes.process(own.name()), own.process(), reason -> processes.died(own.name(), reason));
+        this.host = host;
+        this.own = own;
+        this.servers = servers;
+        this.commands = new RedisNode(
+                host,
+                new NodeSetup(
+                        new Settings(Map.of()),
+                        (address, port) -> Optional.empty(),
+                        AssertionError::new,
+                        new WriteLedger()));
+    }
+
+    @Override
+    protected void listenForProcess() {
+        for (ServerPorts peer : servers) {
+            if (!peer.equals(own)) {
+                Network.StreamAcceptor toPeer = stream ->
+                        JoinedStreams.join(stream, handler -> host.network().connect(peer.name(), handler));
+                host.network().listen(peer.announced(), toPeer);
+                host.network().listen(peer.announcedBus(), toPeer);
+            }
+        }
+    }
+
+    @Override
+    protected StreamHandler acceptNode(Stream stream) {
+        return JoinedStreams.joinByFirstBytes(
+                stream, bytes -> toProcess(Callers.isOfBus(bytes) ? own.processBus() : own.process()));
+    }
+
+    @Override
+    protected Conversation converse(String peer) {
+        return new RedisConversation(peer, commands::subjects, new PortTranslation(servers));
+    }
+}

@@ -1,0 +1,27 @@
+package io.embeddedcluster.redis.internal.wire;
+
+/** A command refuses its arguments or cannot run. The client gets the message as an error. */
+public final class CommandException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** @param error with its code as the first word, as in {@code ERR syntax error} */
+    public CommandException(String error) {
+        super(error, null, false, false);
+    }
+
+    /** {@return the error that the client gets} */
+    public Reply reply() {
+        return Reply.error(String.valueOf(getMessage()));
+    }
+
+    /** {@return the error for a value of another type than the command needs} */
+    public static CommandException wrongType() {
+        return new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
+    }
+
+    /** {@return the error for arguments in an order or combination that the command does not know} */
+    public static CommandException syntax() {
+        return new CommandException("ERR syntax error");
+    }
+}

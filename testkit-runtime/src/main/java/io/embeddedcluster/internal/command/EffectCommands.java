@@ -1,0 +1,54 @@
+package io.embeddedcluster.internal.command;
+
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.EffectsCheck;
+import io.embeddedcluster.world.World;
+import java.util.List;
+import java.util.function.Function;
+
+/** Commands with which an application in any language reports its effects, and with which its test checks them. */
+final class EffectCommands {
+
+    private static final String LIST = "effects=";
+    private static final String CHECK =
+            "check-effects <list> once|at-least-once|in-order <topic>... | <queue>... | " + LIST + "<list>";
+
+    private final World world;
+
+    EffectCommands(World world) {
+        this.world = world;
+    }
+
+    void addTo(CommandTable commands) {
+        commands.askWithText("effect <list> <name>", 2, words -> {
+            world.effects(words.get(0)).add(words.get(1));
+            return "";
+        });
+        commands.ask(
+                "effects <list>",
+                1,
+                words -> Long.toString(world.effects(words.get(0)).count()));
+        commands.askWithMore(
+                CHECK,
+                3,
+                words -> check(words).apply(world.effects(words.get(0)).check()).summary());
+    }
+
+    private Function<EffectsCheck<Object>, CheckResult> check(List<String> words) {
+        String first = words.get(2);
+        String[] more = words.subList(3, words.size()).toArray(String[]::new);
+        boolean isList = first.startsWith(LIST);
+        Effects<?> causes = world.effects(isList ? first.substring(LIST.length()) : words.get(0));
+        return switch (words.get(1) + (!isList ? "" : more.length == 0 ? " of a list" : " of several")) {
+            case "once" -> check -> check.happenedOnceFor(first, more);
+            case "at-least-once" -> check -> check.atLeastOnce(first, more);
+            case "in-order" -> check -> check.inOrderPerKey(first, more);
+            case "once of a list" -> check -> check.happenedOnceFor(causes);
+            case "at-least-once of a list" -> check -> check.atLeastOnce(causes);
+            default ->
+                throw new IllegalArgumentException(
+                        String.join(" ", words) + " (expected: " + CHECK + "; a list has no order)");
+        };
+    }
+}

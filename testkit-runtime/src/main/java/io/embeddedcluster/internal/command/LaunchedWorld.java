@@ -1,0 +1,85 @@
+package io.embeddedcluster.internal.command;
+
+import io.embeddedcluster.internal.command.LaunchedSystem.Launched;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** The clusters of a stand-alone program, joined in one world. Threading: the main thread; any thread can close it. */
+public final class LaunchedWorld implements AutoCloseable {
+
+    private final List<Launched> systems = new CopyOnWriteArrayList<>();
+
+    private @Nullable JoinedWorld world;
+
+    /** Takes over a running cluster. */
+    public LaunchedWorld add(Launched system) {
+        systems.add(system);
+        return this;
+    }
+
+    private synchronized JoinedWorld world() {
+        if (world == null) {
+            world = new JoinedWorld(systems.stream().map(Launched::cluster).toList(), List.of());
+        }
+        return world;
+    }
+
+    /**
+     * Opens the links and the Toxiproxy server.
+     *
+     * @param links each as {@code name=host:port}
+     * @return all addresses, as {@code key=value}
+     */
+    public List<String> open(List<String> links) {
+        List<String> lines = new ArrayList<>();
+        systems.forEach(system -> lines.addAll(system.lines()));
+        for (String link : links) {
+            String[] parts = link.split("=", 2);
+            if (parts.length < 2) {
+                throw new IllegalArgumentException("--link: " + link + " (expected: name=host:port)");
+            }
+            lines.add(
+                    "link." + parts[0] + "=" + world().link(parts[0], parts[1]).address());
+        }
+        lines.add("toxiproxy.url=" + world().toxiproxyUrl());
+        lines.add("seed=" + world().seed());
+        return lines;
+    }
+
+    /** {@return the commands of the world and of its systems} */
+    public CommandTable commands() {
+        CommandTable commands = new CommandTable("command");
+        new NodeCommands(world()).addTo(commands);
+        commands.addAll(systems.stream().map(Launched::commands).toList());
+        new HistoryCommands(world()).addTo(commands);
+        new EffectCommands(world()).addTo(commands);
+        new NetworkFaultCommands(world()).addTo(commands);
+        new FaultCommands(world()).addTo(commands);
+        return commands;
+    }
+
+    /** Closes all clusters, even if one of them reports a defect. */
+    @Override
+    public synchronized void close() {
+        List<Runnable> closings = new ArrayList<>();
+        if (world != null) {
+            closings.add(world::close);
+        }
+        systems.forEach(system -> closings.add(system.cluster()::close));
+        runAll(closings.iterator());
+    }
+
+    private static void runAll(Iterator<Runnable> steps) {
+        if (steps.hasNext()) {
+            try {
+                steps.next().run();
+            } finally {
+                runAll(steps);
+            }
+        }
+    }
+}

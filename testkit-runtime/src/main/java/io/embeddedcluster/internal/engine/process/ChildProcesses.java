@@ -1,0 +1,123 @@
+package io.embeddedcluster.internal.engine.process;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The child processes of one cluster, and the folder with their files.
+ *
+ * <p>A {@link CleanupMain} runs beside them. If this JVM ends, for whatever reason, it kills the processes and deletes the folder.
+ *
+ * <p>Threading: any thread. Orders to processes run one after the other on a thread of their own.
+ */
+public final class ChildProcesses implements AutoCloseable {
+
+    private static final int CLOSE_SECONDS = 30;
+
+    private final Path folder;
+    private final Process cleanup;
+    private final ExecutorService orders = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "embedded-cluster-processes");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /**
+     * Makes the folder and starts the process that cleans up.
+     *
+     * @param ownClasses the classes of the testkit that the processes need
+     * @throws UncheckedIOException if this JVM may not write files or start processes
+     */
+    ChildProcesses(Class<?>... ownClasses) {
+        try {
+            folder = Files.createTempDirectory("embedded-cluster-");
+            copy(CleanupMain.class);
+            for (Class<?> main : ownClasses) {
+                copy(main);
+            }
+            cleanup = new ProcessBuilder(
+                            java(),
+                            "-Xmx16m",
+                            "-XX:+UseSerialGC",
+                            "-XX:TieredStopAtLevel=1",
+                            "-cp",
+                            classes().toString(),
+                            CleanupMain.class.getName(),
+                            folder.toString())
+                    .redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.DISCARD)
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "real servers need a temporary folder and the right to start processes: " + e.getMessage(), e);
+        }
+    }
+
+    private void copy(Class<?> main) throws IOException {
+        String file = main.getName().replace('.', '/') + ".class";
+        Path target = classes().resolve(file);
+        Files.createDirectories(target.getParent());
+        try (InputStream code = main.getResourceAsStream("/" + file)) {
+            Files.copy(Objects.requireNonNull(code), target);
+        }
+    }
+
+    /** {@return the program {@code java} of this JVM} */
+    public static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /** {@return the folder with all files of the processes} */
+    public Path folder() {
+        return folder;
+    }
+
+    /** {@return the folder with the main classes of the child processes} */
+    public Path classes() {
+        return folder.resolve("classes");
+    }
+
+    /** {@return the file into which a server writes its process id; {@link CleanupMain} reads it} */
+    public Path pidFile(String name) {
+        return folder.resolve(name + CleanupMain.PID_FILE_ENDING);
+    }
+
+    /** Runs the order after the orders before it. Does nothing if the processes are closed. */
+    void execute(Runnable order) {
+        try {
+            orders.execute(order);
+        } catch (RejectedExecutionException closed) {
+            // All processes are dead, or will be killed.
+        }
+    }
+
+    /** Kills all processes, deletes the folder, and returns when both is done. */
+    @Override
+    public void close() {
+        orders.shutdown();
+        boolean hasEnded = false;
+        try {
+            boolean areStarted = orders.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            cleanup.getOutputStream().close();
+            hasEnded = areStarted && cleanup.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return; // the process that cleans up goes on alone
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot end the process that cleans up after the servers", e);
+        }
+        if (!hasEnded) {
+            throw new IllegalStateException(
+                    "the processes of the cluster did not end within " + CLOSE_SECONDS + " seconds: " + folder);
+        }
+    }
+}

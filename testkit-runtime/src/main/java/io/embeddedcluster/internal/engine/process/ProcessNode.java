@@ -1,0 +1,128 @@
+package io.embeddedcluster.internal.engine.process;
+
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeProgram;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.internal.host.StreamHandler;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node in front of the process of one real server. It accepts clients when the process does, and passes their requests on. The process starts,
+ * pauses and ends with the node. A system adds its protocol, and the connections between its servers.
+ *
+ * <p>Threading: the event loop of the node.
+ */
+public abstract class ProcessNode implements NodeProgram {
+
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
+
+    private final Host host;
+    private final ServerProcess process;
+    private final int clientPort;
+    private final Consumer<String> whenDead;
+
+    private boolean isReady;
+
+    /**
+     * Makes the node.
+     *
+     * @param clientPort the port at which the process listens for clients
+     * @param whenDead receives the reason if the process ends without an order
+     */
+    protected ProcessNode(Host host, ServerProcess process, int clientPort, Consumer<String> whenDead) {
+        this.host = host;
+        this.process = process;
+        this.clientPort = clientPort;
+        this.whenDead = whenDead;
+    }
+
+    /** Listens for the connections that the process opens to other servers, and passes each on to the node of its server. */
+    protected abstract void listenForProcess();
+
+    /** {@return the handler of a connection from the node of another server} */
+    protected abstract StreamHandler acceptNode(Stream stream);
+
+    /** {@return the protocol of a new connection with this client} */
+    protected abstract Conversation converse(String peer);
+
+    /** {@return a function that opens a stream to a port of the process} */
+    protected final Function<StreamHandler, Stream> toProcess(int port) {
+        return handler -> host.network().connect(LiveNodes.ADDRESS, port, handler);
+    }
+
+    @Override
+    public final void start() {
+        listenForProcess();
+        process.start(whenDead);
+        probe();
+    }
+
+    /** Accepts connections as soon as the process does. Until then, clients and other servers are refused or wait. */
+    private void probe() {
+        Probe probe = new Probe();
+        probe.stream = toProcess(clientPort).apply(probe);
+    }
+
+    /** {@return whether the process accepts connections} */
+    public final boolean isReady() {
+        return isReady;
+    }
+
+    private StreamHandler accept(Stream stream) {
+        return stream.isInternal()
+                ? acceptNode(stream)
+                : new RelayedClient(host, converse(stream.peer()), stream, toProcess(clientPort));
+    }
+
+    @Override
+    public final void shutdown(Runnable done) {
+        process.stop(() -> host.execute(done));
+    }
+
+    @Override
+    public final void paused() {
+        process.pause();
+    }
+
+    @Override
+    public final void resumed() {
+        process.resume();
+    }
+
+    @Override
+    public final void ended() {
+        process.kill();
+    }
+
+    /** Finds out whether the process accepts connections. */
+    private final class Probe implements StreamHandler {
+
+        private @Nullable Stream stream;
+
+        @Override
+        public void onOpen() {
+            if (stream != null) {
+                stream.close();
+            }
+            isReady = true;
+            host.network().listen(ProcessNode.this::accept);
+        }
+
+        @Override
+        public void onBytes(ByteBuffer bytes) {
+            // The probe has closed its connection by then.
+        }
+
+        @Override
+        public void onClosed(String reason) {
+            if (!isReady) {
+                host.timers().schedule(PROBE_INTERVAL, ProcessNode.this::probe);
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.embeddedcluster.internal.fault;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.world.ClusterStateException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * One cluster as a schedule of faults sees it. This class suits a system whose nodes are all alike, and asks the {@link Engine} for the rest. A
+ * system with several kinds of nodes overrides some methods.
+ *
+ * <p>Threading: any thread but an event loop.
+ */
+public class ChaosTarget {
+
+    /** The share of the answers that {@link FaultKind#LOSE_ANSWERS} loses. */
+    protected static final double SHARE_OF_ANSWERS = 0.3;
+
+    final Engine engine;
+    final ActiveFaults active;
+    final FaultInjector faults;
+    private final Supplier<? extends List<? extends ClusterNode>> nodes;
+
+    /** Makes the target of a running cluster. */
+    public ChaosTarget(
+            Engine engine,
+            ActiveFaults active,
+            FaultInjector faults,
+            Supplier<? extends List<? extends ClusterNode>> nodes) {
+        this.engine = engine;
+        this.active = active;
+        this.faults = faults;
+        this.nodes = nodes;
+    }
+
+    /** {@return the nodes from which the seed selects one for each fault} */
+    protected List<? extends ClusterNode> candidates() {
+        return nodes.get();
+    }
+
+    /** {@return whether the system knows this kind of fault} */
+    protected boolean has(FaultKind kind) {
+        return switch (kind) {
+            case KILL_CONTROLLER, KILL_QUORUM_LEADER -> false;
+            case CRASH_AT_WRITE, SLOW_DISK -> engine.writesToDisks();
+            default -> true;
+        };
+    }
+
+    /** {@return the capabilities that the engine needs to inject this kind of fault, and to end it} */
+    protected List<Capability> needs(FaultKind kind) {
+        return Injection.needs(kind);
+    }
+
+    final boolean supports(FaultKind kind) {
+        return has(kind) && engine.capabilities().containsAll(needs(kind));
+    }
+
+    /** {@return whether the cluster has the nodes for a fault at present, and can survive it} */
+    protected boolean isPossible(FaultKind kind) {
+        return true;
+    }
+
+    /**
+     * Returns the node that gets a fault; empty if no node has the role that the fault needs. It may have one later.
+     *
+     * @param drawn the node that the seed has selected, for a fault that needs no role
+     */
+    protected Optional<ClusterNode> aim(FaultKind kind, ClusterNode drawn, RandomGenerator random) {
+        List<String> leaders = kind == FaultKind.KILL_LEADER ? engine.leaders() : List.of();
+        String name = leaders.isEmpty() ? drawn.name() : anyOf(leaders, random);
+        return nodes.get().stream()
+                .<ClusterNode>map(node -> node)
+                .filter(node -> node.name().equals(name))
+                .findFirst();
+    }
+
+    /** Makes a node serve some requests of clients, and reset the connection instead of the answer. */
+    protected Fault loseAnswers(ClusterNode node) {
+        return RequestChoice.any(engine, active, node.name())
+                .firing(firing -> firing.withProbability(SHARE_OF_ANSWERS))
+                .disturb("serve and reset", RequestVerdict.PASS, new Verdict.Reset(), false, () -> {});
+    }
+
+    /** Splits a node from the other nodes. The only node of a cluster is split from its clients. */
+    final Fault split(ClusterNode node) {
+        return nodes.get().size() > 1 ? faults.isolate(node) : faults.split(Set.of(node), Set.of(faults.clients()));
+    }
+
+    /** {@return whether the cluster can take the next fault} */
+    public boolean hasRecovered() {
+        return areAllUp() && engine.hasRecovered();
+    }
+
+    /**
+     * Starts these nodes unless they run already. If all nodes run then, waits until the cluster has recovered.
+     *
+     * @throws RuntimeException if a node cannot start, or if the cluster does not recover in time
+     */
+    public void restart(List<? extends ClusterNode> absent) {
+        absent.stream().filter(node -> !node.isRunning()).forEach(ClusterNode::start);
+        if (!absent.isEmpty() && areAllUp()) {
+            awaitRecovery();
+        }
+    }
+
+    private boolean areAllUp() {
+        return nodes.get().stream().allMatch(node -> node.isRunning() && !node.isPaused());
+    }
+
+    /** Waits until the cluster has recovered. Fails as the other waits of the system do. */
+    protected void awaitRecovery() {
+        String what = "the nodes " + nodes.get() + " have recovered";
+        if (!await(what, ConditionAwait.DEFAULT_TIMEOUT, this::hasRecovered)) {
+            throw new ClusterStateException(
+                    "waited " + ConditionAwait.DEFAULT_TIMEOUT + " until " + what + ", in vain");
+        }
+    }
+
+    /** {@return whether a condition became true in time} */
+    protected boolean await(String what, Duration limit, BooleanSupplier condition) {
+        return Polling.await(what, limit, condition);
+    }
+
+    /** {@return an element that these random numbers select} */
+    protected static <T> T anyOf(List<T> list, RandomGenerator random) {
+        return list.get(random.nextInt(list.size()));
+    }
+}

@@ -1,0 +1,71 @@
+package io.embeddedcluster.internal.fault;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.FaultKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Chooses the cluster, the kind, a node and an amount for each fault of a schedule. Each cluster has its own random numbers, so a seed gives a
+ * single cluster the same faults in every release.
+ *
+ * <p>Threading: one thread at a time.
+ */
+final class Choices {
+
+    /** The exclusive limit for a latency in milliseconds, a slowness factor, and the minutes that a clock is ahead. */
+    private static final int MAX_AMOUNT = 40;
+
+    /**
+     * The choices for one fault, whether or not the fault needs a node and an amount.
+     *
+     * @param random for the further choices of the target
+     */
+    record Choice(ChaosTarget target, FaultKind kind, ClusterNode node, int amount, RandomGenerator random) {}
+
+    private final Supplier<List<ChaosTarget>> targets;
+    private final long seed;
+    private final List<FaultKind> kinds;
+    private final boolean isInOrder;
+    private final RandomGenerator ofTargets;
+    private final Map<Integer, RandomGenerator> byTarget = new TreeMap<>();
+    private int chosenCount;
+
+    /**
+     * @param targets can grow at its end
+     * @param kinds as for {@link SeededSchedule}; some target must support each of them
+     */
+    Choices(Supplier<List<ChaosTarget>> targets, long seed, List<FaultKind> kinds, boolean isInOrder) {
+        this.targets = targets;
+        this.seed = seed;
+        this.kinds = kinds.isEmpty() && !isInOrder ? List.of(FaultKind.values()) : kinds;
+        this.isInOrder = isInOrder;
+        this.ofTargets = targets.get().get(0).engine.random(seed, "targets");
+    }
+
+    /** {@return the next choice; empty after the last fault of a schedule in order} */
+    Optional<Choice> next() {
+        if (isInOrder && chosenCount == kinds.size()) {
+            return Optional.empty();
+        }
+        List<FaultKind> wanted = isInOrder ? List.of(kinds.get(chosenCount++)) : kinds;
+        List<ChaosTarget> all = targets.get();
+        ChaosTarget target = ChaosTarget.anyOf(
+                all.stream()
+                        .filter(each -> wanted.stream().anyMatch(each::supports))
+                        .toList(),
+                ofTargets);
+        RandomGenerator random = byTarget.computeIfAbsent(
+                all.indexOf(target),
+                index -> target.engine.random(seed, index == 0 ? "schedule" : "schedule/" + index));
+        FaultKind kind = isInOrder
+                ? wanted.get(0)
+                : ChaosTarget.anyOf(wanted.stream().filter(target::supports).toList(), random);
+        return Optional.of(new Choice(
+                target, kind, ChaosTarget.anyOf(target.candidates(), random), random.nextInt(2, MAX_AMOUNT), random));
+    }
+}

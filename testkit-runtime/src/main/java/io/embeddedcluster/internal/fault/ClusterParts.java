@@ -1,0 +1,68 @@
+package io.embeddedcluster.internal.fault;
+
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.world.RunningCluster;
+import java.lang.ref.WeakReference;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+
+/**
+ * The inside of the public handle of a cluster. A public handle shows no internal type, so it registers its parts here.
+ *
+ * <p>Threading: any thread but an event loop.
+ */
+public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
+
+    /** Each handle keeps its own faults, which can refer to the handle. */
+    private static final Map<RunningCluster, WeakReference<FaultInjector>> ALL =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** Remembers the faults of a handle for as long as the handle keeps them. */
+    public static void register(RunningCluster cluster, FaultInjector faults) {
+        ALL.put(cluster, new WeakReference<>(faults));
+    }
+
+    /**
+     * Returns the parts of a cluster.
+     *
+     * @throws IllegalArgumentException if the testkit has not made this handle
+     */
+    public static ClusterParts of(RunningCluster cluster) {
+        FaultInjector faults = cluster instanceof EngineHandle handle
+                ? handle.faults()
+                : Optional.ofNullable(ALL.get(cluster)).map(WeakReference::get).orElse(null);
+        if (faults == null) {
+            throw new IllegalArgumentException(
+                    cluster.getClass() + " (expected: a cluster that the testkit has started)");
+        }
+        return new ClusterParts(cluster, faults);
+    }
+
+    /** {@return what runs the nodes} */
+    public Engine engine() {
+        return target().engine;
+    }
+
+    /** {@return the faults that are in force} */
+    public ActiveFaults active() {
+        return target().active;
+    }
+
+    /** {@return the cluster as a schedule sees it} */
+    public ChaosTarget target() {
+        return faults.target();
+    }
+
+    /** {@return the history, if the nodes can record it} */
+    public Optional<History> history() {
+        return engine().hasHistory() ? Optional.of(engine().history()) : Optional.empty();
+    }
+
+    /** {@return the history, if the nodes record it} */
+    public Optional<History> recordedHistory() {
+        return history().filter(History::isRecording);
+    }
+}

@@ -1,0 +1,59 @@
+package io.embeddedcluster.internal.history;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Turns keys, values and effects into texts of a limited length. Different originals give different texts. */
+public final class RecordText {
+
+    private static final int MAX_CHARACTERS = 120;
+    private static final int SHOWN_CHARACTERS = 80;
+    private static final int DIGEST_BYTES = 16;
+
+    private RecordText() {}
+
+    /** {@return the text of a key or a value in UTF-8; hexadecimal digits if it is not UTF-8; {@code null} as a word if there are no bytes} */
+    public static String of(@Nullable ByteBuffer bytes) {
+        return bytes == null ? "null" : of(whole(bytes));
+    }
+
+    /** {@return the text of bytes in UTF-8, however long it is; hexadecimal digits if the bytes are not UTF-8} */
+    public static String whole(ByteBuffer bytes) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString();
+        } catch (CharacterCodingException binary) {
+            byte[] copy = new byte[bytes.remaining()];
+            bytes.duplicate().get(copy);
+            return "0x" + HexFormat.of().formatHex(copy);
+        }
+    }
+
+    /** {@return the text itself, or the beginning of a long text and a digest of all of it} */
+    public static String of(String text) {
+        String shown = text;
+        if (text.length() > MAX_CHARACTERS) {
+            shown = text.substring(0, SHOWN_CHARACTERS) + "…#"
+                    + HexFormat.of().formatHex(digest(text), 0, DIGEST_BYTES);
+        }
+        // A history stores UTF-8, which cannot hold half of a surrogate pair.
+        return new String(shown.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    /** {@return a text for a message: in quotes, and on one line} */
+    public static String quoted(String text) {
+        return '"' + text.replaceAll("\\p{Cntrl}", "?") + '"';
+    }
+
+    private static byte[] digest(String text) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JDK has no SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.embeddedcluster.internal.junit;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Finds the annotations of a test. */
+public final class TestAnnotations {
+
+    private TestAnnotations() {}
+
+    /** {@return the test, its class and the enclosing classes, which may all have an annotation for the test} */
+    public static Stream<AnnotatedElement> placesAround(ExtensionContext test) {
+        return Stream.iterate(
+                        Optional.of(test),
+                        Optional::isPresent,
+                        place -> place.get().getParent())
+                .flatMap(place -> place.flatMap(ExtensionContext::getElement).stream());
+    }
+
+    /**
+     * Checks that one annotation makes a method a test, such as {@code @Test} or {@code @ChaosTest}. JUnit runs a method once for each
+     * such annotation, but only some of these runs would have the cluster or the faults that the test asks for.
+     *
+     * @throws ExtensionConfigurationException if it has several
+     */
+    public static void requireOne(Method method) {
+        List<String> names = Arrays.stream(method.getAnnotations())
+                .filter(annotation -> AnnotationSupport.isAnnotated(annotation.annotationType(), Testable.class))
+                .map(annotation -> "@" + annotation.annotationType().getSimpleName())
+                .toList();
+        if (names.size() > 1) {
+            throw new ExtensionConfigurationException(String.join(" and ", names) + " are on " + method
+                    + " (expected: one annotation that makes it a test)");
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.embeddedcluster.internal.junit.chaos;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.junit.ClusterAtFailure;
+import io.embeddedcluster.internal.junit.TestWorlds;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.Storm;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+
+/**
+ * One run of a chaos test.
+ *
+ * @param keepsException as in {@link ChaosSettings}
+ * @param schedules gets the seed of the world
+ * @param observer learns whether the run fails
+ * @param whenPassed gets the number of faults
+ */
+record ChaosRun(
+        String name,
+        boolean keepsException,
+        LongFunction<ChaosSchedule> schedules,
+        Extension observer,
+        ObjLongConsumer<ExtensionContext> whenPassed,
+        RunningStorm storm)
+        implements TestTemplateInvocationContext, InvocationInterceptor, ParameterResolver {
+
+    @Override
+    public String getDisplayName(int invocationIndex) {
+        return name;
+    }
+
+    @Override
+    public List<Extension> getAdditionalExtensions() {
+        return List.of(observer, this);
+    }
+
+    /** Only the test method runs during the storm. */
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == Storm.class
+                && context.getTestMethod()
+                        .filter(parameter.getDeclaringExecutable()::equals)
+                        .isPresent();
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return storm;
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        JoinedWorld world = TestWorlds.of(context);
+        if (keepsException && world.clusters().size() == 1) {
+            ClusterAtFailure.keepException(context);
+        }
+        world.history().start();
+        ChaosSchedule schedule = schedules.apply(world.seed());
+        long faultCount;
+        try {
+            try (Fault running = schedule.on(world).start()) {
+                storm.begin(running, Duration.ofMillis(schedule.everyMillis()));
+                new StartedRun(world, schedule, running).storeIn(context);
+                test.proceed();
+                faultCount = running.timesFired();
+                context.publishReportEntry("faults", String.valueOf(faultCount));
+            }
+            world.check();
+        } catch (Throwable failure) {
+            failure.addSuppressed(new ChaosSeed(schedule.seed()));
+            throw failure;
+        }
+        whenPassed.accept(context, faultCount);
+    }
+
+    /** Names the seed that repeats the faults. It has no stack trace of its own. */
+    private static final class ChaosSeed extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        ChaosSeed(long seed) {
+            super("To repeat the same faults: @ChaosTest(seed = " + seed + "L)", null, false, false);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.embeddedcluster.internal.junit.chaos;
+
+import io.embeddedcluster.fault.FaultKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The attributes of a chaos test. Both annotations {@code ChaosTest} explain them.
+ *
+ * @param keepsException whether a run with one cluster fails with the test's own exception, even if the history has findings
+ */
+public record ChaosSettings(
+        int runs, List<FaultKind> faults, long everyMillis, long seed, int shrinkSeconds, boolean keepsException) {
+
+    /** {@return what is wrong with these values; empty if they are allowed} */
+    Optional<String> complaint() {
+        if (runs < 1) {
+            return Optional.of("runs = " + runs + " (expected: at least 1)");
+        }
+        if (everyMillis < 1) {
+            return Optional.of("everyMillis = " + everyMillis + " (expected: at least 1)");
+        }
+        return shrinkSeconds < 0
+                ? Optional.of("shrinkSeconds = " + shrinkSeconds + " (expected: not negative)")
+                : Optional.empty();
+    }
+
+    int runCount() {
+        return seed == 0 ? runs : 1;
+    }
+
+    Duration shrinkLimit() {
+        return Duration.ofSeconds(seed == 0 ? shrinkSeconds : 0);
+    }
+
+    /** Neighbouring seeds give unrelated schedules. */
+    ChaosSchedule schedule(long clusterSeed, int runNumber) {
+        return new ChaosSchedule(seed == 0 ? clusterSeed + runNumber : seed, faults, Optional.empty(), everyMillis);
+    }
+}

@@ -1,0 +1,73 @@
+package io.embeddedcluster.internal.junit.chaos;
+
+import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import io.embeddedcluster.internal.junit.TestAnnotations;
+import io.embeddedcluster.internal.junit.TestWorlds;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+
+/** Runs a chaos test several times, each time with a different schedule of faults, and then reruns a failed run. */
+public abstract class ChaosTemplate implements TestTemplateInvocationContextProvider {
+
+    /** {@return the attributes of the annotation on a method} */
+    protected abstract ChaosSettings settings(Method test);
+
+    @Override
+    public final boolean supportsTestTemplate(ExtensionContext context) {
+        TestAnnotations.requireOne(context.getRequiredTestMethod()); // before another template runs the method
+        return true;
+    }
+
+    @Override
+    public final Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        ChaosSettings settings = settings(context.getRequiredTestMethod());
+        settings.complaint().ifPresent(complaint -> {
+            throw misuse(context, complaint);
+        });
+        List<ClusterDeclaration<?>> declarations = TestWorlds.declarations(context);
+        if (declarations.isEmpty()) {
+            throw misuse(
+                    context, "there is no cluster (expected: @EmbeddedCluster, or the annotation of another system)");
+        }
+        // JUnit executes each run as soon as the stream has it. So the reruns can depend on earlier results.
+        return Stream.of(settings)
+                .mapMulti((test, junit) ->
+                        provideRuns(test, new Shrinking(declarations, context, test.shrinkLimit()), junit));
+    }
+
+    private static void provideRuns(
+            ChaosSettings settings, Shrinking shrinking, Consumer<TestTemplateInvocationContext> junit) {
+        FaultCounts counts = new FaultCounts(settings);
+        IntStream.rangeClosed(1, settings.runCount())
+                .forEach(number -> junit.accept(new ChaosRun(
+                        "run " + number + " of " + settings.runCount(),
+                        settings.keepsException(),
+                        seed -> settings.schedule(seed, number),
+                        shrinking,
+                        (run, faultCount) -> counts.passed(faultCount, run),
+                        new RunningStorm())));
+        shrinking.shrink(rerun -> junit.accept(new ChaosRun(
+                rerun.name(),
+                settings.keepsException(),
+                seed -> rerun.schedule(),
+                rerun,
+                (run, faultCount) -> {},
+                new RunningStorm())));
+    }
+
+    static String name(ExtensionContext test) {
+        return test.getRequiredTestClass().getSimpleName() + "."
+                + test.getRequiredTestMethod().getName();
+    }
+
+    private static ExtensionConfigurationException misuse(ExtensionContext context, String problem) {
+        return new ExtensionConfigurationException("@ChaosTest on " + context.getRequiredTestMethod() + ": " + problem);
+    }
+}

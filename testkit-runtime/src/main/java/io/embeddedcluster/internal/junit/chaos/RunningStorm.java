@@ -1,0 +1,52 @@
+package io.embeddedcluster.internal.junit.chaos;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.Storm;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** The storm of one run. JUnit injects it before its schedule starts. Threading: any thread. */
+final class RunningStorm implements Storm {
+
+    private volatile @Nullable Fault schedule;
+    private volatile long everyNanos;
+
+    /** When the test first saw that the last fault had begun. */
+    private OptionalLong lastFaultNanos = OptionalLong.empty();
+
+    void begin(Fault running, Duration every) {
+        everyNanos = every.toNanos();
+        schedule = running;
+    }
+
+    private Fault schedule() {
+        return Objects.requireNonNull(schedule);
+    }
+
+    @Override
+    public synchronized boolean lastsFor(int faultCount) {
+        if (faultCount < 1) {
+            throw new IllegalArgumentException("faultCount: " + faultCount + " (expected: at least 1)");
+        }
+        if (faultCount() >= faultCount && lastFaultNanos.isEmpty()) {
+            lastFaultNanos = OptionalLong.of(System.nanoTime());
+        }
+        if (faultCount() > faultCount
+                || (lastFaultNanos.isPresent() && System.nanoTime() - lastFaultNanos.getAsLong() >= everyNanos)) {
+            end();
+        }
+        return schedule().isActive();
+    }
+
+    @Override
+    public long faultCount() {
+        return schedule().timesFired();
+    }
+
+    @Override
+    public void end() {
+        schedule().close();
+    }
+}

@@ -1,0 +1,181 @@
+package io.embeddedcluster.internal.junit.chaos;
+
+import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Observes the runs of one chaos test, and shrinks the schedule of the first run that fails. Each rerun is one more invocation of the test
+ * template, so it has a new test instance, new clients and new clusters.
+ */
+final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
+
+    private final List<ClusterDeclaration<?>> declarations;
+    private final ExtensionContext template;
+    private final Duration limit;
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
+    private final Map<Candidate, List<String>> faultsInWords = new HashMap<>();
+    private volatile @Nullable FailedRun failedRun;
+    private int rerunCount;
+
+    /**
+     * Prepares for the runs of a test.
+     *
+     * @param limit how long all reruns may take; zero for no reruns
+     */
+    Shrinking(List<ClusterDeclaration<?>> declarations, ExtensionContext template, Duration limit) {
+        this.declarations = declarations;
+        this.template = template;
+        this.limit = limit;
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext run, Throwable failure) throws Throwable {
+        notice(failure, run);
+        throw failure;
+    }
+
+    @Override
+    public void handleAfterEachMethodExecutionException(ExtensionContext run, Throwable failure) throws Throwable {
+        notice(failure, run);
+        throw failure;
+    }
+
+    private void notice(Throwable failure, ExtensionContext run) {
+        Optional<StartedRun> started = StartedRun.of(run);
+        if (limit.isZero()
+                || failure instanceof TestAbortedException
+                || started.isEmpty()
+                || hasFailed.getAndSet(true)) {
+            return;
+        }
+        ChaosSchedule schedule = started.get().schedule();
+        List<Integer> faults = IntStream.rangeClosed(
+                        1, Math.toIntExact(started.get().running().timesFired()))
+                .boxed()
+                .toList();
+        if (failure instanceof FaultCounts.NoFaultError) {
+            return;
+        }
+        if (faults.isEmpty()) {
+            failure.addSuppressed(new Note("The test fails without any fault: it failed before the first one."));
+            return;
+        }
+        Optional<String> obstacle = obstacle();
+        failure.addSuppressed(new Note(obstacle.map(reason -> "The schedule is not shrunk, because " + reason)
+                .orElse("The smallest schedule that fails follows in the output, after the last run of this test.")));
+        if (obstacle.isEmpty()) {
+            failedRun = new FailedRun(
+                    run.getDisplayName(),
+                    seeds(started.get().world()),
+                    !started.get().world().links().isEmpty(),
+                    schedule,
+                    new Candidate(faults, schedule.everyMillis()),
+                    Symptom.of(failure, run));
+        }
+    }
+
+    private Map<String, Long> seeds(JoinedWorld world) {
+        Map<String, Long> seeds = new LinkedHashMap<>();
+        for (int i = 0; i < declarations.size(); i++) {
+            seeds.put(
+                    declarations.get(i).annotation().getSimpleName(),
+                    world.clusters().get(i).seed());
+        }
+        return seeds;
+    }
+
+    /** {@return why reruns would not begin in a known state, or would not follow one another} */
+    private Optional<String> obstacle() {
+        if (template.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS))) {
+            return Optional.of("all runs use the same test instance (expected: Lifecycle.PER_METHOD)");
+        }
+        if (declarations.stream().anyMatch(ClusterDeclaration::isHeldBeyondTest)) {
+            return Optional.of("a static field or a @BeforeAll method has the cluster, so a rerun cannot get a new one"
+                    + " (expected: only the test and its instance receive the cluster)");
+        }
+        if (template.getExecutionMode() == ExecutionMode.CONCURRENT
+                && template.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
+                        .orElse(false)) {
+            return Optional.of("JUnit executes the runs in parallel (expected: @Execution(SAME_THREAD) on the method)");
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Reruns the first failed run, and prints the result. Does nothing if no run has failed.
+     *
+     * @param junit runs the test, and returns when the run has ended
+     */
+    void shrink(Consumer<Rerun> junit) {
+        FailedRun failed = failedRun;
+        if (failed == null) {
+            return;
+        }
+        declarations.forEach(declaration -> declaration.giveEachRunANewCluster(
+                failed.seeds().getOrDefault(declaration.annotation().getSimpleName(), 0L)));
+        Shrinker.Test test = (candidate, timeLeft) -> failsAgain(failed, candidate, timeLeft, junit);
+        String text;
+        try {
+            Shrinker.Result result = new Shrinker(test, System::nanoTime, failed.whole(), limit).shrink();
+            text = failed.explain(result, faultsInWords.getOrDefault(result.candidate(), List.of()));
+        } catch (RerunNotStarted e) {
+            text =
+                    "The schedule is not shrunk, because JUnit did not start a rerun: a filter, a condition or the setup prevented it.";
+        }
+        String method = ChaosTemplate.name(template);
+        System.out.println("@ChaosTest " + method + ", " + failed.name() + ":\n" + text); // many tests have no logger
+        template.publishReportEntry("shrinking", text);
+    }
+
+    private boolean failsAgain(FailedRun failed, Candidate candidate, Duration timeLeft, Consumer<Rerun> junit) {
+        rerunCount++;
+        String name =
+                "rerun " + rerunCount + ": faults " + candidate.faults() + ", every " + candidate.everyMillis() + " ms";
+        Rerun rerun = new Rerun(name, failed.schedule().shrunkTo(candidate), timeLeft);
+        declarations
+                .get(0)
+                .otherOwner()
+                .ifPresent(owner -> owner.replace(
+                        template, failed.seeds().values().iterator().next()));
+        junit.accept(rerun);
+        if (!rerun.hasStarted()) {
+            throw new RerunNotStarted();
+        }
+        boolean isSame = rerun.symptom().equals(Optional.of(failed.symptom()));
+        if (isSame) {
+            faultsInWords.put(candidate, rerun.faults());
+        }
+        return isSame;
+    }
+
+    /** A line below the stack trace of the failure. It has no stack trace of its own. */
+    private static final class Note extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        Note(String text) {
+            super(text, null, false, false);
+        }
+    }
+
+    private static final class RerunNotStarted extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+    }
+}

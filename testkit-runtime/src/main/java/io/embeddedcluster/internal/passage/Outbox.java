@@ -1,0 +1,119 @@
+package io.embeddedcluster.internal.passage;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.host.Host;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * All that a server sends on one connection, in its order. The rules of the edge decide about each message that the server starts. While they delay a
+ * message, everything else waits behind it.
+ *
+ * <p>Threading: the event loop of the node.
+ */
+public final class Outbox {
+
+    /** If more pieces wait behind a message, the connection is reset. */
+    private static final int MOST_WAITING = 100_000;
+
+    private final Host host;
+    private final Consumer<ByteBuffer> wire;
+    private final Runnable reset;
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+    private boolean isStopped;
+
+    /**
+     * Makes an empty outbox.
+     *
+     * @param wire sends bytes to the client
+     * @param reset resets the connection
+     */
+    public Outbox(Host host, Consumer<ByteBuffer> wire, Runnable reset) {
+        this.host = host;
+        this.wire = wire;
+        this.reset = reset;
+    }
+
+    /** Sends bytes that no rule for messages can disturb, such as a response. */
+    public void send(ByteBuffer bytes) {
+        if (isStopped) {
+            inOrder(() -> wire.accept(bytes));
+        } else {
+            wire.accept(bytes);
+        }
+    }
+
+    /**
+     * Sends a message that answers no request.
+     *
+     * @param atEdge describes the message as {@link EdgeRequest#MESSAGE}; called only if the edge has rules
+     */
+    public void sendMessage(ByteBuffer bytes, Supplier<EdgeRequest> atEdge) {
+        if (host.edge().rules() == null) {
+            send(bytes);
+        } else {
+            EdgeRequest message = atEdge.get();
+            inOrder(() -> new MessagePassage(bytes).admit(message));
+        }
+    }
+
+    /** Runs a step, such as the end of the connection, when all earlier bytes have left. */
+    public void inOrder(Runnable step) {
+        if (!isStopped) {
+            step.run();
+        } else if (waiting.size() < MOST_WAITING) {
+            waiting.add(step);
+        } else {
+            reset.run();
+        }
+    }
+
+    private final class MessagePassage extends Passage {
+
+        private final ByteBuffer bytes;
+
+        MessagePassage(ByteBuffer bytes) {
+            super(host);
+            this.bytes = bytes;
+        }
+
+        @Override
+        protected void pass() {
+            wire.accept(bytes);
+        }
+
+        /** The client does not wait for a message, so the next one can follow a lost one. */
+        @Override
+        protected void stop(boolean isForEver) {
+            isStopped = !isForEver;
+        }
+
+        @Override
+        protected void goOn() {
+            isStopped = false;
+            pass();
+            while (!isStopped && !waiting.isEmpty()) {
+                waiting.removeFirst().run();
+            }
+        }
+
+        @Override
+        protected void refuse(String error) {
+            throw new IllegalStateException("a message cannot be answered with " + error);
+        }
+
+        @Override
+        protected void reset() {
+            reset.run();
+        }
+
+        @Override
+        protected void close(String reason) {
+            reset.run();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.embeddedcluster.internal.queue;
+
+import java.util.Map;
+
+/**
+ * One step of a message through a queue.
+ *
+ * @param id tells the message from the others in its queue; if the queue has no ids, the contents. Empty for an event of the whole queue
+ * @param fields the contents of a message that is sent; otherwise empty
+ * @param group the consumers that share the messages; empty if the queue has only one group
+ * @param answer what has become of the server's answer to the client
+ */
+public record QueueEvent(
+        Kind kind,
+        String queue,
+        String id,
+        Map<String, String> fields,
+        String group,
+        String client,
+        Answer answer,
+        long micros) {
+
+    /** What has happened. */
+    public enum Kind {
+        /** The queue has stored a message. The answer is its confirmation. */
+        SENT,
+        /** A consumer gets a message that it must acknowledge. */
+        DELIVERED,
+        /** A consumer gets a message that needs no acknowledgement. The queue never delivers this copy again. */
+        TAKEN,
+        /** A consumer has finished a message. */
+        ACKNOWLEDGED,
+        /** The queue may have dropped earlier messages as its users wanted, for example because of a length limit. */
+        DISCARDED,
+        /** The queue may have messages that no event has sent. */
+        UNSEEN
+    }
+
+    /** Whether the client can know of the event. */
+    public enum Answer {
+        /** The answer waits in the server. */
+        WAITING,
+        /** The answer has left the server. */
+        SENT,
+        /** The answer will never leave the server. */
+        LOST
+    }
+
+    /** {@return the same event of a client with another fate of its answer} */
+    public QueueEvent with(String ofClient, Answer other) {
+        return new QueueEvent(kind, queue, id, fields, group, ofClient, other, micros);
+    }
+}

@@ -1,0 +1,132 @@
+package io.embeddedcluster.internal.queue;
+
+import io.embeddedcluster.internal.queue.QueueEvent.Answer;
+import io.embeddedcluster.internal.queue.QueueEvent.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The events of one queue, and what they show about each message. Threading: one thread. */
+final class QueueTrace {
+
+    private final String queue;
+    private final Map<String, List<QueueEvent>> byId = new LinkedHashMap<>();
+    private final List<QueueEvent> sends = new ArrayList<>();
+
+    /** The ids of the messages that the queue had after the first reading of the events; empty if no node can tell. */
+    private final Optional<Set<String>> stored;
+
+    private final long readMicros;
+
+    private long lastDiscardMicros = -1;
+    private boolean hasUnseen;
+
+    /**
+     * Sorts the events.
+     *
+     * @param readMicros the time before {@code stored} was read
+     */
+    QueueTrace(String queue, List<QueueEvent> events, Optional<Set<String>> stored, long readMicros) {
+        this.queue = queue;
+        this.stored = stored;
+        this.readMicros = readMicros;
+        for (QueueEvent event : events) {
+            switch (event.kind()) {
+                case DISCARDED -> lastDiscardMicros = event.micros();
+                case UNSEEN -> hasUnseen = true;
+                default ->
+                    byId.computeIfAbsent(event.id(), first -> new ArrayList<>(2))
+                            .add(event);
+            }
+            if (event.kind() == Kind.SENT) {
+                sends.add(event);
+            }
+        }
+    }
+
+    /** {@return the events that have stored messages, oldest first} */
+    List<QueueEvent> sends() {
+        return sends;
+    }
+
+    /** {@return the events of each message} */
+    Collection<List<QueueEvent>> messages() {
+        return byId.values();
+    }
+
+    boolean hasUnseen() {
+        return hasUnseen;
+    }
+
+    /** {@return whether a confirmed message has vanished although no client has removed it} */
+    boolean isLost(QueueEvent send) {
+        return send.answer() == Answer.SENT
+                && isGone(send)
+                && lastDiscardMicros < send.micros()
+                && laterSteps(send).findAny().isEmpty();
+    }
+
+    private boolean isGone(QueueEvent send) {
+        return send.micros() < readMicros
+                && stored.filter(ids -> !ids.contains(send.id())).isPresent();
+    }
+
+    private Stream<QueueEvent> laterSteps(QueueEvent send) {
+        return byId.getOrDefault(send.id(), List.of()).stream()
+                .filter(event -> event.kind() != Kind.SENT && event.micros() > send.micros());
+    }
+
+    /** {@return what has become of a message, for each group that has got it} */
+    String fate(QueueEvent send) {
+        Map<String, QueueEvent> lastOfGroup = new TreeMap<>();
+        laterSteps(send).forEach(event -> lastOfGroup.put(event.group(), event));
+        if (!lastOfGroup.isEmpty()) {
+            return lastOfGroup.values().stream().map(this::step).collect(Collectors.joining("; "));
+        }
+        if (isGone(send)) {
+            return queue + " has confirmed it, but no longer has it"
+                    + (isLost(send) ? "" : "; a command or an expiry may have removed it");
+        }
+        return "no client has taken it from " + queue;
+    }
+
+    private String step(QueueEvent event) {
+        if (event.kind() == Kind.ACKNOWLEDGED) {
+            return consumer(event) + " has acknowledged or removed it in " + queue;
+        }
+        if (event.answer() != Answer.SENT) {
+            return queue + " gave it to " + consumer(event) + ", but the answer has not left the server";
+        }
+        return queue + " sent it to " + consumer(event)
+                + (event.kind() == Kind.TAKEN ? ", and needs no acknowledgement" : ", which has not acknowledged it");
+    }
+
+    static String consumer(QueueEvent event) {
+        return "client " + event.client() + (event.group().isEmpty() ? "" : " of group " + event.group());
+    }
+
+    /** {@return how often a message and its later copies were stored and delivered} */
+    String copies(QueueEvent send) {
+        List<QueueEvent> copies = sends.stream()
+                .filter(other ->
+                        other.micros() >= send.micros() && other.fields().equals(send.fields()))
+                .toList();
+        long deliveryCount = copies.stream()
+                .flatMap(this::laterSteps)
+                .filter(event -> event.kind() != Kind.ACKNOWLEDGED)
+                .distinct()
+                .count();
+        return "it came into " + queue + " " + times(copies.size()) + ", and was delivered " + times(deliveryCount);
+    }
+
+    private static String times(long count) {
+        return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+    }
+}

@@ -1,0 +1,37 @@
+package io.embeddedcluster.internal.report;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.history.Operation;
+import java.util.List;
+
+/** All that happened in a world, on one clock. Only the testkit implements this interface. Threading: any thread but an event loop. */
+public interface Timeline {
+
+    /** {@return the seed of the world} */
+    long seed();
+
+    /** {@return the present state of all nodes in some lines} */
+    String describe();
+
+    /** {@return the present time} */
+    long nowMicros();
+
+    /** {@return the names of all nodes and links} */
+    List<String> nodeNames();
+
+    /** {@return the journal, oldest first} */
+    List<JournalEntry> entries();
+
+    /** {@return how many old entries the journal lacks} */
+    long droppedCount();
+
+    /** {@return whether some nodes record the operations of clients} */
+    boolean isRecording();
+
+    /** {@return the operations and effects, sorted by their beginning} */
+    List<Operation> operations();
+
+    /** {@return the findings, the most serious first} */
+    List<Finding> findings();
+}

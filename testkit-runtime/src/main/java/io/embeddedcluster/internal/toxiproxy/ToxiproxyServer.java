@@ -1,0 +1,63 @@
+package io.embeddedcluster.internal.toxiproxy;
+
+import io.embeddedcluster.fault.ClusterFaults;
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.live.HttpEndpoint;
+import io.embeddedcluster.world.RunningCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A Toxiproxy server in this JVM. Threading: any thread. */
+public final class ToxiproxyServer implements AutoCloseable {
+
+    /** The host of the HTTP interface. */
+    public static final String HOST = "127.0.0.1";
+
+    private final ToxiproxyApi api;
+    private final HttpEndpoint endpoint;
+
+    /** Starts a server without proxies. */
+    public ToxiproxyServer(long seed) {
+        this.api = new ToxiproxyApi(new RandomStreams(seed));
+        this.endpoint = HttpEndpoint.open(api);
+    }
+
+    /**
+     * Adds a proxy for each link that a cluster has now.
+     *
+     * @return removes these proxies
+     */
+    public Runnable add(RunningCluster cluster) {
+        ClusterFaults faults = cluster.faults();
+        List<String> names = new ArrayList<>();
+        for (ClusterNode to : cluster.nodes()) {
+            Stream.<FaultTarget>concat(Stream.of(faults.clients()), cluster.nodes().stream())
+                    .filter(from -> !from.equals(to))
+                    .forEach(from -> {
+                        String name = from.name() + "-to-" + to.name();
+                        api.add(name, new ClusterRoute(faults, from, to), to.address(), to.address());
+                        names.add(name);
+                    });
+        }
+        return () -> api.remove(names);
+    }
+
+    /** {@return the port of the HTTP interface} */
+    public int port() {
+        return endpoint.port();
+    }
+
+    /** {@return the URL of the HTTP interface} */
+    public String url() {
+        return "http://" + HOST + ":" + port();
+    }
+
+    @Override
+    public void close() {
+        endpoint.close();
+        api.close();
+    }
+}

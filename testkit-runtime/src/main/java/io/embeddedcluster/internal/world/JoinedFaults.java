@@ -1,0 +1,120 @@
+package io.embeddedcluster.internal.world;
+
+import io.embeddedcluster.fault.Clients;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultSchedule;
+import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.LinkName;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.SeededSchedule;
+import io.embeddedcluster.world.WorldFaults;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The faults of all members of a world. Threading: any thread but an event loop. */
+record JoinedFaults(Supplier<List<ClusterParts>> members) implements WorldFaults {
+
+    /**
+     * A member of one side of a split.
+     *
+     * @param owner the cluster or link of a node; empty for the clients
+     */
+    private record End(Optional<ClusterParts> owner, String name, String address) {}
+
+    @Override
+    public Fault split(Set<? extends FaultTarget> oneSide, Set<? extends FaultTarget> otherSide) {
+        List<End> one = ends(oneSide);
+        List<End> other = ends(otherSide);
+        Map<ClusterParts, Set<LinkName>> links = new LinkedHashMap<>();
+        for (End from : one) {
+            for (End to : other) {
+                if (from.equals(to)) {
+                    throw new IllegalArgumentException(from.name() + " is on both sides of the split");
+                }
+                addLinks(links, from, to);
+                addLinks(links, to, from);
+            }
+        }
+        String description = "split " + one.stream().map(End::name).toList() + " from "
+                + other.stream().map(End::name).toList();
+        links.keySet().forEach(owner -> owner.active().require(NodeCapability.LINK_FAULTS, description));
+        List<Disturbance> cuts = new ArrayList<>();
+        links.forEach((owner, own) -> cuts.add(owner.engine().links().disturb(own, description, new Toxic.Cut(), 1)));
+        return members.get()
+                .get(0)
+                .active()
+                .add(
+                        description,
+                        Disturbance.of(
+                                () -> cuts.stream()
+                                        .mapToLong(Disturbance::timesFired)
+                                        .sum(),
+                                () -> cuts.forEach(Disturbance::end)));
+    }
+
+    /** A node knows a node of another cluster only by its address. */
+    private static void addLinks(Map<ClusterParts, Set<LinkName>> links, End node, End peer) {
+        node.owner().ifPresent(owner -> {
+            boolean isOutside = peer.owner().isPresent() && !peer.owner().equals(node.owner());
+            LinkName link = new LinkName(node.name(), isOutside ? peer.address() : peer.name());
+            links.computeIfAbsent(owner, first -> new LinkedHashSet<>()).addAll(List.of(link, link.reversed()));
+        });
+    }
+
+    private List<End> ends(Set<? extends FaultTarget> side) {
+        if (side.isEmpty()) {
+            throw new IllegalArgumentException("one side of the split is empty (expected: at least one node)");
+        }
+        return side.stream()
+                .map(this::end)
+                .sorted(Comparator.comparing(End::name))
+                .toList();
+    }
+
+    private End end(FaultTarget target) {
+        if (target instanceof Clients) {
+            return new End(Optional.empty(), LinkName.CLIENT, "");
+        }
+        FaultTarget wanted = target instanceof LinkHandle link ? link.node() : target;
+        return members.get().stream()
+                .flatMap(member -> member.cluster().nodes().stream()
+                        .filter(wanted::equals)
+                        .map(node -> new End(Optional.of(member), node.name(), node.address())))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(target.name()
+                        + " does not belong to this world (expected: a node of its clusters, a link, or clients())"));
+    }
+
+    @Override
+    public FaultTarget clients() {
+        return members.get().get(0).faults().clients();
+    }
+
+    @Override
+    public FaultSchedule schedule(long seed) {
+        return SeededSchedule.of(
+                () -> members.get().stream().map(ClusterParts::target).toList(), seed);
+    }
+
+    @Override
+    public List<Fault> active() {
+        return members.get().stream()
+                .flatMap(member -> member.faults().active().stream())
+                .toList();
+    }
+
+    @Override
+    public void heal() {
+        active().forEach(Fault::close);
+    }
+}

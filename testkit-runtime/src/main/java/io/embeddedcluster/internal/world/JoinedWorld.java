@@ -1,0 +1,235 @@
+package io.embeddedcluster.internal.world;
+
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.history.Journal;
+import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.engine.LinkName;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.ConditionAwait;
+import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.host.live.Relay;
+import io.embeddedcluster.internal.report.Report;
+import io.embeddedcluster.internal.toxiproxy.ToxiproxyServer;
+import io.embeddedcluster.world.Await;
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.ServiceLink;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.WorldFaults;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The world of some running clusters. It owns its links, but not its clusters. Threading: any thread but an event loop. */
+public final class JoinedWorld implements World {
+
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
+
+    private final List<ClusterParts> clusters;
+    private final List<RunningCluster> outerLinks;
+    private final List<RunningCluster> ownLinks = new CopyOnWriteArrayList<>();
+    private final WorldTimeline timeline = new WorldTimeline(this::members);
+    private final long beginMicros;
+    private final ToLongFunction<String> effectCounts;
+
+    private final List<Runnable> whenClosed = new ArrayList<>();
+    private @Nullable JoinedWorld outer;
+    private @Nullable ToxiproxyServer toxiproxy;
+    private boolean isClosed;
+
+    /**
+     * Joins clusters.
+     *
+     * @param clusters not empty
+     * @param outerLinks the links of a world that outlives this world
+     * @throws IllegalArgumentException if two clusters have nodes of the same name
+     */
+    public JoinedWorld(List<? extends RunningCluster> clusters, List<RunningCluster> outerLinks) {
+        this.clusters = clusters.stream().map(ClusterParts::of).toList();
+        this.outerLinks = List.copyOf(outerLinks);
+        Set<String> names = new HashSet<>();
+        for (String name : timeline.nodeNames()) {
+            if (!names.add(name)) {
+                throw new IllegalArgumentException(
+                        "two clusters have a node " + name + " (expected: clusters of different systems)");
+            }
+        }
+        Engine first = this.clusters.get(0).engine();
+        this.beginMicros = first.journal().tick();
+        this.effectCounts = first.effects().countFromNow();
+    }
+
+    @Override
+    public long seed() {
+        return timeline.seed();
+    }
+
+    @Override
+    public List<RunningCluster> clusters() {
+        return clusters.stream().map(ClusterParts::cluster).toList();
+    }
+
+    /** {@return each link as a cluster of one node} */
+    public List<RunningCluster> links() {
+        return Stream.concat(outerLinks.stream(), ownLinks.stream()).toList();
+    }
+
+    /** {@return the clusters, and then the links} */
+    public List<ClusterParts> members() {
+        return Stream.concat(clusters.stream(), links().stream().map(ClusterParts::of))
+                .toList();
+    }
+
+    @Override
+    public synchronized ServiceLink link(String name, String address) {
+        requireOpen();
+        if (!NAME.matcher(name).matches()
+                || name.equals(LinkName.CLIENT)
+                || name.equals("cluster")
+                || timeline.nodeNames().contains(name)) {
+            throw new IllegalArgumentException("link: \"" + name
+                    + "\" (expected: a word in lower case, such as db, that names no node and no other link)");
+        }
+        RunningCluster link = new EngineHandle(new LinkEngine(name, Relay.resolveUpstream(address), seed()));
+        ownLinks.add(link);
+        if (toxiproxy != null) {
+            whenClosed.add(toxiproxy.add(link));
+        }
+        return new LinkHandle(link);
+    }
+
+    private void requireOpen() {
+        if (isClosed) {
+            throw new IllegalStateException("the world is closed, because its test has ended");
+        }
+    }
+
+    @Override
+    public <T> Effects<T> effects(String name) {
+        WorldEffects<T> effects = new WorldEffects<>(name, clusters, timeline, beginMicros, effectCounts);
+        timeline.start();
+        return effects;
+    }
+
+    @Override
+    public WorldFaults faults() {
+        return new JoinedFaults(this::members);
+    }
+
+    @Override
+    public Await await() {
+        return ConditionAwait.of(clusters, timeline::describe);
+    }
+
+    @Override
+    public Journal journal() {
+        return timeline;
+    }
+
+    @Override
+    public History history() {
+        return new WorldHistory(timeline);
+    }
+
+    /** {@return the journal and the history, as the page and the report of a failure read them} */
+    public WorldTimeline timeline() {
+        return timeline;
+    }
+
+    @Override
+    public synchronized String toxiproxyUrl() {
+        requireOpen();
+        if (toxiproxy == null) {
+            toxiproxy = Optional.ofNullable(outer)
+                    .flatMap(JoinedWorld::startedToxiproxy)
+                    .orElseGet(this::startToxiproxy);
+            for (RunningCluster link : ownLinks) {
+                whenClosed.add(toxiproxy.add(link));
+            }
+        }
+        return toxiproxy.url();
+    }
+
+    private synchronized Optional<ToxiproxyServer> startedToxiproxy() {
+        return Optional.ofNullable(toxiproxy);
+    }
+
+    private ToxiproxyServer startToxiproxy() {
+        ToxiproxyServer server = new ToxiproxyServer(seed());
+        whenClosed.add(server::close);
+        Stream.concat(clusters().stream(), outerLinks.stream()).forEach(server::add);
+        return server;
+    }
+
+    /** If the world of the test's class has the same clusters and a Toxiproxy server, this world uses the same server, with its proxies. */
+    public synchronized void runInside(JoinedWorld ofClass) {
+        if (ofClass.clusters().equals(clusters())) {
+            outer = ofClass;
+        }
+    }
+
+    /** A cluster without a result does not hide the broken promise of another cluster. */
+    @Override
+    public CheckResult check() {
+        List<CheckResult> results = new ArrayList<>();
+        List<CheckFailedError> failures = new ArrayList<>();
+        List<ClusterStateException> unknown = new ArrayList<>();
+        for (RunningCluster cluster : clusters()) {
+            try {
+                results.add(cluster.check());
+            } catch (CheckFailedError failure) {
+                failures.add(failure);
+                results.add(failure.result());
+            } catch (ClusterStateException reason) {
+                unknown.add(reason);
+            }
+        }
+        CheckResult all = new CheckResult(
+                results.stream()
+                        .flatMap(result -> result.anomalies().stream())
+                        .limit(CheckResult.MAX_ANOMALIES)
+                        .toList(),
+                results.stream().map(CheckResult::summary).collect(Collectors.joining("; ")));
+        if (!failures.isEmpty()) {
+            throw new CheckFailedError(
+                    all, failures.stream().map(CheckFailedError::getMessage).collect(Collectors.joining("\n")));
+        }
+        if (!unknown.isEmpty()) {
+            throw unknown.get(0);
+        }
+        return all;
+    }
+
+    @Override
+    public void report(Path file) {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            new Report("World", "", beginMicros).write(timeline, out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(file + " cannot be written: " + e, e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        whenClosed.forEach(Runnable::run);
+        whenClosed.clear();
+        ownLinks.forEach(RunningCluster::close);
+    }
+}

@@ -1,0 +1,77 @@
+package io.embeddedcluster.internal.world;
+
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.live.DiskPolicy;
+import io.embeddedcluster.internal.engine.live.JoinedStreams;
+import io.embeddedcluster.internal.engine.live.LiveEngine;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeProgram;
+import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.NodeName;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+
+/** Runs one node that passes each connection on to a service. So a link to a service has the faults, the journal and the lane of any node. */
+final class LinkEngine extends LiveEngine {
+
+    private final NodeControl node;
+
+    LinkEngine(String name, InetSocketAddress service, long seed) {
+        this(new LiveNodes(seed), name, service);
+    }
+
+    private LinkEngine(LiveNodes live, String name, InetSocketAddress service) {
+        super(live);
+        NodeSlot<Forwarder> slot = live.add(
+                new NodeName(name),
+                0,
+                new DiskPolicy(DiskSpace.unlimited(), false),
+                host -> new Forwarder(host, service));
+        node = new SlotControl(1, slot);
+        slot.start();
+        live.markUp();
+    }
+
+    @Override
+    public String name() {
+        return "link";
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(NodeCapability.LINK_FAULTS, NodeCapability.EVENTS);
+    }
+
+    @Override
+    public List<NodeControl> nodes() {
+        return List.of(node);
+    }
+
+    @Override
+    public CheckResult check() {
+        throw new UnsupportedOperationException("a link promises nothing");
+    }
+
+    private record Forwarder(Host host, InetSocketAddress service) implements NodeProgram {
+
+        @Override
+        public void start() {
+            String address = service.getAddress().getHostAddress();
+            host.network()
+                    .listen(client -> JoinedStreams.join(
+                            client, handler -> host.network().connect(address, service.getPort(), handler)));
+        }
+
+        @Override
+        public void shutdown(Runnable done) {
+            done.run();
+        }
+    }
+}

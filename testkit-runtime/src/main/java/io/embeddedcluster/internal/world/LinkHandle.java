@@ -1,0 +1,65 @@
+package io.embeddedcluster.internal.world;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.ServiceLink;
+
+/** A link to a service, as the test uses it. Threading: any thread but an event loop. */
+record LinkHandle(RunningCluster cluster) implements ServiceLink {
+
+    ClusterNode node() {
+        return cluster.nodes().get(0);
+    }
+
+    private LinkFaults both() {
+        return cluster.faults().between(cluster.faults().clients(), node());
+    }
+
+    @Override
+    public String name() {
+        return node().name();
+    }
+
+    @Override
+    public String address() {
+        return node().address();
+    }
+
+    @Override
+    public LinkFaults requests() {
+        return cluster.faults().clients().to(node());
+    }
+
+    @Override
+    public LinkFaults responses() {
+        return cluster.faults().clients().from(node());
+    }
+
+    @Override
+    public Fault refuse() {
+        return cluster.faults().clients().refusedBy(node());
+    }
+
+    @Override
+    public Fault add(Toxic toxic) {
+        return both().add(toxic);
+    }
+
+    @Override
+    public LinkFaults onSomeConnections(double probability) {
+        return both().onSomeConnections(probability);
+    }
+
+    @Override
+    public int reset() {
+        return both().reset();
+    }
+
+    @Override
+    public String toString() {
+        return node().name() + " at " + address();
+    }
+}

@@ -1,0 +1,200 @@
+package io.embeddedcluster.internal.world;
+
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.effect.CauseCheck;
+import io.embeddedcluster.internal.effect.EffectLog;
+import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.engine.FindingsResult;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.history.CauseSearch;
+import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.EffectsCheck;
+import io.embeddedcluster.world.Message;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** One list of effects of a world. Threading: any thread but an event loop. */
+final class WorldEffects<T> implements Effects<T> {
+
+    private final String name;
+    private final List<ClusterParts> clusters;
+    private final WorldTimeline timeline;
+    private final long beginMicros;
+    private final ToLongFunction<String> counts;
+    private final EventJournal clock;
+    private final EffectLog log;
+
+    /**
+     * Opens the list.
+     *
+     * @param beginMicros when the world began
+     * @param counts the effects of each list since then
+     */
+    WorldEffects(
+            String name,
+            List<ClusterParts> clusters,
+            WorldTimeline timeline,
+            long beginMicros,
+            ToLongFunction<String> counts) {
+        this.name = name;
+        this.clusters = clusters;
+        this.timeline = timeline;
+        this.beginMicros = beginMicros;
+        this.counts = counts;
+        this.clock = clusters.get(0).engine().journal();
+        this.log = clusters.get(0).engine().effects();
+        log.open(name);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void add(T work) {
+        log.add(name, work);
+    }
+
+    @Override
+    public long count() {
+        return counts.applyAsLong(name);
+    }
+
+    @Override
+    public EffectsCheck<T> check() {
+        return new Checks(Optional.empty(), log.unusedChecks().add(name));
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + count() + " effects)";
+    }
+
+    private final class Checks implements EffectsCheck<T> {
+
+        private final Optional<Function<Message, Optional<String>>> naming;
+        private final Runnable markAsUsed;
+
+        Checks(Optional<Function<Message, Optional<String>>> naming, Runnable markAsUsed) {
+            this.naming = naming;
+            this.markAsUsed = markAsUsed;
+        }
+
+        @Override
+        public EffectsCheck<T> namedBy(Function<Message, Optional<T>> effectOf) {
+            return new Checks(Optional.of(message -> effectOf.apply(message).map(Object::toString)), markAsUsed);
+        }
+
+        @Override
+        public CheckResult happenedOnceFor(Effects<?> causes) {
+            return ofList(Guarantee.EXACTLY_ONCE, causes);
+        }
+
+        @Override
+        public CheckResult happenedOnceFor(String source, String... moreSources) {
+            return ofSources(Guarantee.EXACTLY_ONCE, source, moreSources);
+        }
+
+        @Override
+        public CheckResult atLeastOnce(Effects<?> causes) {
+            return ofList(Guarantee.AT_LEAST_ONCE, causes);
+        }
+
+        @Override
+        public CheckResult atLeastOnce(String source, String... moreSources) {
+            return ofSources(Guarantee.AT_LEAST_ONCE, source, moreSources);
+        }
+
+        @Override
+        public CheckResult inOrderPerKey(String source, String... moreSources) {
+            return ofSources(Guarantee.IN_ORDER_PER_KEY, source, moreSources);
+        }
+
+        private CheckResult ofList(Guarantee guarantee, Effects<?> causes) {
+            markAsUsed.run();
+            if (naming.isPresent()) {
+                throw new IllegalArgumentException("namedBy, but the causes " + causes.name()
+                        + " are no messages (expected: the same names in both lists)");
+            }
+            if (!(causes instanceof WorldEffects<?> other) || other.log != log) {
+                throw new IllegalArgumentException("causes: " + causes + " (expected: effects of the same world)");
+            }
+            EffectQuery query = new EffectQuery(name, guarantee, beginMicros, clock.tick());
+            return result(
+                    causes.count() + " " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
+        }
+
+        private CheckResult ofSources(Guarantee guarantee, String source, String[] moreSources) {
+            markAsUsed.run();
+            List<String> sources =
+                    Stream.concat(Stream.of(source), Stream.of(moreSources)).toList();
+            ClusterParts owner = ownerOf(sources);
+            EventJournal ownersClock = owner.engine().journal();
+            EffectQuery query =
+                    new EffectQuery(name, guarantee, ownersClock.microsFrom(clock, beginMicros), ownersClock.tick());
+            return result(String.join(", ", sources), effects -> {
+                List<ReportedEffect> converted = effects.stream()
+                        .map(effect -> effect.at(ownersClock.microsFrom(clock, effect.micros())))
+                        .toList();
+                return timeline.onOwnClock(
+                        owner, owner.engine().sources().orElseThrow().check(query, sources, naming, converted));
+            });
+        }
+    }
+
+    private ClusterParts ownerOf(List<String> sources) {
+        List<ClusterParts> readable = clusters.stream()
+                .filter(cluster -> cluster.engine().sources().isPresent())
+                .toList();
+        if (readable.isEmpty()) {
+            throw new UnsupportedOperationException("no cluster of this world can read the messages of " + sources
+                    + " (expected: the engine embedded, or a comparison with another list of effects)");
+        }
+        List<ClusterParts> owners = readable.stream()
+                .filter(cluster ->
+                        sources.stream().allMatch(cluster.engine().sources().orElseThrow()::has))
+                .toList();
+        if (owners.size() != 1) {
+            throw new IllegalArgumentException(
+                    owners.size() + " clusters have " + sources
+                            + " (expected: topics of one cluster, or queues of one cluster that have had a message since the history began)");
+        }
+        return owners.get(0);
+    }
+
+    private CheckResult result(String causes, Function<List<ReportedEffect>, List<Finding>> check) {
+        List<Finding> findings = log.check(name, effects -> withFaults(check.apply(effects)));
+        return FindingsResult.ofEffects(count() + " effects " + name + " for " + causes, findings);
+    }
+
+    /** If a system names no causes, they are the faults of all systems during the story. */
+    private List<Finding> withFaults(List<Finding> findings) {
+        if (findings.isEmpty()) {
+            return findings;
+        }
+        CauseSearch search = new CauseSearch(timeline.entries(), Set.of(), Set.of());
+        Set<String> nodes = Set.copyOf(timeline.nodeNames());
+        return findings.stream()
+                .map(each -> !each.causes().isEmpty()
+                        ? each
+                        : new Finding(
+                                each.name(),
+                                each.status(),
+                                each.story(),
+                                each.subject(),
+                                each.client(),
+                                each.beginMicros(),
+                                each.endMicros(),
+                                search.of(nodes, each.beginMicros(), each.endMicros(), entry -> true)))
+                .toList();
+    }
+}

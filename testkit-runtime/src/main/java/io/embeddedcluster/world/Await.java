@@ -1,0 +1,30 @@
+package io.embeddedcluster.world;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Waits for a condition, with a deadline in real time. Each wait throws a {@link ClusterStateException} if the condition does not become true
+ * in time, if the cluster is closed, or if the thread is interrupted. The message names the condition, and shows the state of the nodes.
+ *
+ * <p>Only the testkit implements this interface. Immutable. Threading: any thread.
+ */
+public interface Await {
+
+    /**
+     * Returns the same conditions with another deadline.
+     *
+     * @param timeout more than zero, at most a hundred years; 30 seconds by default
+     */
+    Await atMost(Duration timeout);
+
+    /** Waits until all nodes run, serve clients and have copied all data. */
+    void isRecovered();
+
+    /**
+     * Waits for any condition.
+     *
+     * @param what the condition in words, for example {@code "all orders are shipped"}
+     */
+    void until(String what, BooleanSupplier condition);
+}

@@ -1,0 +1,90 @@
+package io.embeddedcluster.world;
+
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.history.Journal;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * All clusters of one test, whatever their systems are, with its links to other services and the effects of its application. A test gets its world as
+ * a parameter. The world has one journal and one history, on the clock of its first cluster.
+ *
+ * <pre>{@code
+ * ServiceLink db = world.link("db", "127.0.0.1:5432");
+ * try (Shop shop = new Shop(db.address());
+ *         Fault storm = world.faults().schedule(42).start()) {
+ *     …
+ * }
+ * world.check();
+ * }</pre>
+ *
+ * <p>Only the testkit implements this interface. Threading: any thread, several at a time.
+ */
+public interface World extends AutoCloseable {
+
+    /**
+     * Joins clusters that the caller has started without JUnit. The caller closes the world before the clusters.
+     *
+     * @throws IllegalArgumentException if two clusters have nodes of the same name
+     */
+    static World of(RunningCluster cluster, RunningCluster... moreClusters) {
+        return new JoinedWorld(
+                Stream.concat(Stream.of(cluster), Stream.of(moreClusters)).toList(), List.of());
+    }
+
+    /** {@return the seed of the first cluster; with JUnit, the other clusters have the same seed unless they ran already or have their own} */
+    long seed();
+
+    /** {@return the clusters, without the links} */
+    List<RunningCluster> clusters();
+
+    /**
+     * Puts a link in front of a service that the testkit has not started, such as a database. The application connects to the address of the
+     * link. The link takes part in the schedules of this world, and ends with the world.
+     *
+     * @param name a word for the journal, such as {@code db}
+     * @param address of the service, as {@code host:port}
+     * @throws IllegalArgumentException if the name is taken or is no word, or if the address is malformed or its host is unknown
+     */
+    ServiceLink link(String name, String address);
+
+    /** {@return the list of effects with this name, such as {@code shipped}} Starts the {@link #history()}, if it is off. */
+    <T> Effects<T> effects(String name);
+
+    /** {@return the faults of all clusters and links together} */
+    WorldFaults faults();
+
+    /** {@return conditions about all clusters to wait for} */
+    Await await();
+
+    /** {@return what happened in all clusters and links, in one order; its sequence numbers have gaps} */
+    Journal journal();
+
+    /** {@return the operations and findings of all clusters that can record a history, and the effects} */
+    History history();
+
+    /** {@return the URL of a Toxiproxy server with a proxy for each link of this world, such as {@code client-to-db}; the first call starts it} */
+    String toxiproxyUrl();
+
+    /**
+     * Runs the check of each cluster.
+     *
+     * @throws io.embeddedcluster.check.CheckFailedError if a cluster has broken a promise; its result has the anomalies of all clusters
+     * @throws ClusterStateException if no promise is known to be broken, but a check cannot ask a node that it needs
+     */
+    CheckResult check();
+
+    /**
+     * Writes the picture of the run so far, as one HTML file. Replaces an earlier file.
+     *
+     * @throws java.io.UncheckedIOException if the file cannot be written
+     */
+    void report(Path file);
+
+    /** Closes the links and the Toxiproxy server, but no cluster. JUnit calls this method at the end of the test. */
+    @Override
+    void close();
+}

@@ -1,0 +1,36 @@
+package io.embeddedcluster.world;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultSchedule;
+import io.embeddedcluster.fault.FaultTarget;
+import java.util.List;
+import java.util.Set;
+
+/** The faults of all clusters and links of a {@link World}. Only the testkit implements this interface. Threading: any thread. */
+public interface WorldFaults {
+
+    /**
+     * Splits the network between two groups: no data passes between them, in either direction, until the fault is closed. A group can have nodes
+     * of any cluster, links to services, and the {@link #clients}. Between two clusters, the fault fires only if a node calls the other cluster.
+     *
+     * @throws IllegalArgumentException if a group is empty, or if a member is in both groups or does not belong to this world
+     * @throws UnsupportedOperationException if the engine of a cluster cannot cut links
+     */
+    Fault split(Set<? extends FaultTarget> oneSide, Set<? extends FaultTarget> otherSide);
+
+    /** {@return all clients of all clusters and links, as one side of a split} */
+    FaultTarget clients();
+
+    /**
+     * Returns a schedule of random faults for all clusters and links, which has not started yet. It injects one fault at a time.
+     *
+     * @param seed selects the cluster or the link of each fault, its kind and its node
+     */
+    FaultSchedule schedule(long seed);
+
+    /** {@return the faults that are in force, cluster by cluster} */
+    List<Fault> active();
+
+    /** Closes all faults that are in force. */
+    void heal();
+}

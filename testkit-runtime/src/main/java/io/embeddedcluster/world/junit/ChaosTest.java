@@ -1,0 +1,44 @@
+package io.embeddedcluster.world.junit;
+
+import io.embeddedcluster.fault.FaultKind;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Runs a test several times while faults follow one another on all its clusters and links. Each run has different faults. After each
+ * run, the faults are removed, and {@link io.embeddedcluster.world.World#check} compares the clusters with what they have promised to clients.
+ * The test fails if no run lasts until its first fault; a parameter {@link io.embeddedcluster.world.Storm} says how long to work.
+ *
+ * <p>Use it instead of {@code @Test}. The test needs a cluster of any system. If a run fails, its exception names the
+ * {@link #seed} that repeats its faults. After the last run, the testkit reruns the first failed run with fewer and shorter faults, and
+ * prints the smallest schedule that still fails. JUnit reports these reruns as aborted.
+ *
+ * @see io.embeddedcluster.fault.FaultSchedule
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@TestTemplate
+@ExtendWith(ChaosRuns.class)
+public @interface ChaosTest {
+
+    /** {@return the number of runs, at least 1} */
+    int runs() default 10;
+
+    /** {@return the kinds of faults; all kinds if the list is empty} */
+    FaultKind[] faults() default {};
+
+    /** {@return how long each fault lasts, and the shortest pause after it, in milliseconds} */
+    long everyMillis() default 300;
+
+    /** {@return the seed of a single run, to repeat its faults; with 0, there are as many runs as {@link #runs} says} */
+    long seed() default 0;
+
+    /** {@return how long the reruns of a failed run may take in all, in seconds; with 0, or with a {@link #seed}, there are no reruns} */
+    int shrinkSeconds() default 180;
+}
