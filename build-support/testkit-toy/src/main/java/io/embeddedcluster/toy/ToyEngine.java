@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs a cluster of three nodes. */
 final class ToyEngine extends LiveEngine {
@@ -53,11 +52,13 @@ final class ToyEngine extends LiveEngine {
 
     /** Waits until a node leads, and returns its id. */
     int leader() {
-        AtomicReference<List<String>> leaders = new AtomicReference<>(List.of());
-        live.await(
-                "one node leads",
-                () -> leaders.updateAndGet(before -> leaders()).size() == 1);
-        return NAMES.indexOf(new NodeName(leaders.get().get(0))) + 1;
+        List<String> leaders = new ArrayList<>();
+        live.await("one node leads", () -> {
+            leaders.clear();
+            leaders.addAll(leaders());
+            return leaders.size() == 1;
+        });
+        return NAMES.indexOf(new NodeName(leaders.get(0))) + 1;
     }
 
     @Override
