@@ -15,7 +15,6 @@
   <description>Tests as they were written for published versions. Only their packages are new: first is c08fb76, second is 5056ac1, and third is a72ffe0.</description>
 
   <properties>
-    <kafka.client.version>${spring.kafka.client.version}</kafka.client.version>
     <!-- These sources are frozen, so no tool may demand a change. -->
     <spotless.check.skip>true</spotless.check.skip>
     <spotless.apply.skip>true</spotless.apply.skip>
