@@ -191,12 +191,20 @@ class EffectCheckTest {
         only(orders("order 1").ship("1").findings(EXACTLY_ONCE))
                 .startsWith("UNKNOWN unmatched-effect")
                 .contains("a name such as \"order 1\"");
-        only(orders("1").ship("1").deleteBefore(1).findings(EXACTLY_ONCE))
+        only(orders("1").ship("2").deleteBefore(1).findings(EXACTLY_ONCE))
                 .startsWith("UNKNOWN")
                 .contains("retention");
         only(new Past().write(idempotent("1", 0).transactional()).ship("1").findings(EXACTLY_ONCE))
                 .startsWith("UNKNOWN")
                 .contains("still open");
+    }
+
+    @Test
+    void recordThatCompactionHasRemovedCanHaveHadOneEffect() {
+        assertThat(orders("1").ship("1").deleteBefore(1).findings(EXACTLY_ONCE)).isEmpty();
+        only(orders("1").ship("1", "1").deleteBefore(1).findings(EXACTLY_ONCE))
+                .startsWith("UNKNOWN")
+                .contains("compaction has removed its record");
     }
 
     @Test
