@@ -57,6 +57,7 @@
     <kafka.client.version>4.4.0</kafka.client.version>
     <zookeeper.client.version>3.9.6</zookeeper.client.version>
     <curator.version>5.9.0</curator.version>
+    <jedis.version>7.5.3</jedis.version>
     <!-- What belongs together in Spring Boot 3.5; the profile has the next generation. -->
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.version>6.2.19</spring.version>

@@ -17,7 +17,6 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <module.name>io.embeddedcluster.redis</module.name>
     <!-- The stable lines. CI repeats the tests with the newest versions. -->
-    <jedis.version>7.5.3</jedis.version>
     <lettuce.version>6.8.1.RELEASE</lettuce.version>
     <standalone.jar>testkit-redis-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.redis.internal.launcher.Main</standalone.main>

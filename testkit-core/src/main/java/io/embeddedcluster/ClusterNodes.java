@@ -148,4 +148,10 @@ final class ClusterNodes implements KafkaNodes {
         int last = ids.get(ids.size() - 1);
         return last - first == ids.size() - 1 ? first + " to " + last : "one of " + ids;
     }
+
+    @Override
+    public boolean haveGroupsReadAll() {
+        List<GroupView> groups = cluster.groups();
+        return !groups.isEmpty() && groups.stream().allMatch(group -> group.isStable() && group.lag() == 0);
+    }
 }

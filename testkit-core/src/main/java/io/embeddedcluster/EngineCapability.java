@@ -72,7 +72,10 @@ public enum EngineCapability {
     /** The engine makes brokers that accept OAUTHBEARER, and issues the tokens. */
     TOKENS,
     /** The engine gives brokers several listeners. */
-    EXTRA_LISTENERS;
+    EXTRA_LISTENERS,
+
+    /** The engine expels and adds members of groups, lets transactions time out, and fences producers. */
+    COORDINATOR_FAULTS;
 
     boolean isAmong(Collection<Capability> capabilities) {
         return capabilities.stream().anyMatch(capability -> capability.name().equals(name()));

@@ -23,11 +23,14 @@ class RuntimeArchitectureTest extends ModuleRules {
     private static final List<String> LAYERS = List.of(
             ".world.junit",
             ".linearizability",
+            ".internal.junit.explore",
             ".internal.junit.chaos",
             ".internal.junit",
             ".internal.junit.cluster",
             ".internal.command",
             ".internal.world",
+            ".internal.moment",
+            ".internal.application",
             ".internal.toxiproxy",
             ".internal.report",
             ".internal.fault",
@@ -36,6 +39,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.engine",
             ".internal.queue",
             ".internal.effect",
+            ".internal.hazard",
             ".internal.history",
             ".internal.raft",
             ".internal.observer",
@@ -80,7 +84,9 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.engine.process",
                         "..internal.command",
                         "..internal.junit..",
-                        "..internal.world")
+                        "..internal.world",
+                        "..internal.moment",
+                        "..internal.application")
                 .or(belongToAnyOf(Polling.class, World.class))
                 .or(simpleName("Deadline"));
     }

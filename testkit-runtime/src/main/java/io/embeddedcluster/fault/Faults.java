@@ -55,4 +55,14 @@ public interface Faults extends ClusterFaults {
     default Fault plant(BrokerBug bug) {
         throw LaterMethod.missingIn(this, "plant");
     }
+
+    /** Selects a consumer group. */
+    default GroupFaults group(String groupId) {
+        throw LaterMethod.missingIn(this, "group");
+    }
+
+    /** Selects the producer with this transactional id. */
+    default TransactionFaults transaction(String transactionalId) {
+        throw LaterMethod.missingIn(this, "transaction");
+    }
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.world;
 
+import java.util.function.Consumer;
+
 /**
  * What an application has done: it has accepted orders, shipped them, or written rows. The application or a stub of its surroundings reports each
  * effect, and the test compares the effects with their causes.
@@ -15,13 +17,22 @@ package io.embeddedcluster.world;
  *
  * @param <T> names an order or another piece of work; the checks compare the results of {@code toString()}
  */
-public interface Effects<T> {
+public interface Effects<T> extends Consumer<T> {
 
     /** {@return the name of this list, such as {@code shipped}} */
     String name();
 
     /** Records that the application has done a piece of work. */
     void add(T work);
+
+    /** The same as {@link #add}. */
+    @Override
+    default void accept(T work) {
+        add(work);
+    }
+
+    /** {@return this list for one instance} Its effects wait while the instance is paused, and never happen after its death. */
+    Effects<T> by(Instance instance);
 
     /** {@return how many effects were added since the world began, to wait for the application} */
     long count();

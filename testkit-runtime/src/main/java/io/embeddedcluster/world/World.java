@@ -38,7 +38,7 @@ public interface World extends AutoCloseable {
     /** {@return the seed of the first cluster; with JUnit, the other clusters have the same seed unless they ran already or have their own} */
     long seed();
 
-    /** {@return the clusters, without the links} */
+    /** {@return the clusters, without the links and the applications} */
     List<RunningCluster> clusters();
 
     /**
@@ -50,6 +50,18 @@ public interface World extends AutoCloseable {
      * @throws IllegalArgumentException if the name is taken or is no word, or if the address is malformed or its host is unknown
      */
     ServiceLink link(String name, String address);
+
+    /**
+     * Starts instances of the application under test, one after another. Each instance is a node that a test, a schedule or an exploration can kill and
+     * pause. If a thread of an instance dies of an exception, the test fails.
+     *
+     * @param name a word for the journal, such as {@code shipper}
+     * @param instanceCount 0 to 100
+     * @throws IllegalArgumentException if the name is taken or is no word
+     * @throws IllegalStateException if the factory throws an exception, or does not return within a minute
+     * @throws UnsupportedOperationException if the brokers demand TLS
+     */
+    Application application(String name, int instanceCount, InstanceFactory factory);
 
     /** {@return the list of effects with this name, such as {@code shipped}} Starts the {@link #history()}, if it is off. */
     <T> Effects<T> effects(String name);
@@ -84,7 +96,7 @@ public interface World extends AutoCloseable {
      */
     void report(Path file);
 
-    /** Closes the links and the Toxiproxy server, but no cluster. JUnit calls this method at the end of the test. */
+    /** Closes the applications, the links and the Toxiproxy server, but no cluster. JUnit calls this method at the end of the test. */
     @Override
     void close();
 }

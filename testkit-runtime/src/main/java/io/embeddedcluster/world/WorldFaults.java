@@ -33,4 +33,11 @@ public interface WorldFaults {
 
     /** Closes all faults that are in force. */
     void heal();
+
+    /**
+     * Selects a moment of the application's work.
+     *
+     * @param moment as an exploration names it, such as {@code OFFSET_COMMIT of group shipping by shipper} or {@code EFFECT shipped by shipper}
+     */
+    MomentFaults at(String moment);
 }

@@ -10,6 +10,10 @@ import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.RequestFaults;
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.moment.Census;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.RunningCluster;
@@ -193,6 +197,38 @@ public abstract class SystemContract<C extends RunningCluster> {
             assertThat(folder.resolve("run.html"))
                     .content(StandardCharsets.UTF_8)
                     .contains("class=\"run\"");
+        }
+    }
+
+    @Test
+    final void appendIsAMomentAndEachOfItsHazardsFiresAndIsUndone() {
+        try (C cluster = start();
+                Client client = connect(cluster);
+                JoinedWorld world = new JoinedWorld(List.of(cluster), List.of())) {
+            Census census = Census.begin(world.moments());
+            try (census) {
+                cluster.await().until("the cluster confirms a value", () -> client.append("first"));
+            }
+            Census.Moment append = census.sharedWith(census).stream()
+                    .filter(moment -> moment.role() != RequestRole.READS)
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(append.hazards()).map(Hazard::name).contains("lose-answer", "lose-request", "restart-server");
+            for (Hazard hazard : append.hazards()) {
+                try (Fault fault = world.faults().at(append.name()).inject(hazard.name())) {
+                    cluster.await().until(hazard.name() + " has fired", () -> {
+                        client.append("first");
+                        return fault.timesFired() == 1;
+                    });
+                }
+                cluster.await().isRecovered();
+                cluster.await()
+                        .until(
+                                "the cluster confirms a value after " + hazard.name(),
+                                () -> client.append("between faults"));
+            }
+            assertThat(world.check().isValid()).isTrue();
         }
     }
 

@@ -13,7 +13,7 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.h2.tools.Server;
 
 /** An H2 server on the loopback address, with an empty table of shipments. A container with PostgreSQL would take the same place. */
-final class Database implements AutoCloseable {
+public final class Database implements AutoCloseable {
 
     static {
         System.setProperty("h2.bindAddress", "127.0.0.1");
@@ -24,26 +24,26 @@ final class Database implements AutoCloseable {
     private final Server server = Server.createTcpServer("-tcpPort", "0").start();
 
     /** @param constraint of the column that has the order */
-    Database(String constraint) throws SQLException {
+    public Database(String constraint) throws SQLException {
         try (Statement statement = direct.createStatement()) {
             statement.execute(
                     "CREATE TABLE shipments (record VARCHAR PRIMARY KEY, order_id VARCHAR " + constraint + ")");
         }
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.getPort();
     }
 
     /** {@return connections to this database through another address} */
-    DataSource through(String address) {
+    public DataSource through(String address) {
         JdbcDataSource source = new JdbcDataSource();
         source.setURL("jdbc:h2:tcp://" + address + "/" + name + ";NETWORK_TIMEOUT=1000");
         return source;
     }
 
     /** {@return the order of each shipment; empties the table} */
-    List<String> takeShipments() throws SQLException {
+    public List<String> takeShipments() throws SQLException {
         List<String> orders = new ArrayList<>();
         try (Statement statement = direct.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT order_id FROM OLD TABLE (DELETE FROM shipments)")) {

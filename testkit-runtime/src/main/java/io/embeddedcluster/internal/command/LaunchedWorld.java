@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.command.LaunchedSystem.Launched;
+import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -70,16 +70,6 @@ public final class LaunchedWorld implements AutoCloseable {
             closings.add(world::close);
         }
         systems.forEach(system -> closings.add(system.cluster()::close));
-        runAll(closings.iterator());
-    }
-
-    private static void runAll(Iterator<Runnable> steps) {
-        if (steps.hasNext()) {
-            try {
-                steps.next().run();
-            } finally {
-                runAll(steps);
-            }
-        }
+        Closings.runAll(closings);
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.edge;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -13,6 +14,8 @@ import java.util.TreeSet;
  * @param session the id of the client's session, or 0
  * @param subjects what the request is about
  * @param isFromNode whether the sender is a node of the cluster, and not a client
+ * @param member the id with which the sender belongs to a group, or an empty string
+ * @param isInVain whether the response is known already, and has nothing that the client has asked for, such as a fetch without records
  */
 public record EdgeRequest(
         String api,
@@ -20,12 +23,38 @@ public record EdgeRequest(
         String clientId,
         long session,
         SortedSet<RequestSubject> subjects,
-        boolean isFromNode) {
+        boolean isFromNode,
+        String member,
+        boolean isInVain) {
 
     /** Stands for the name of the request if the server sends a message without a request. The peer is then the receiver. */
     public static final String MESSAGE = "MESSAGE";
 
     public EdgeRequest {
         subjects = Collections.unmodifiableSortedSet(new TreeSet<>(subjects));
+    }
+
+    /** Makes the request of a client that belongs to no group. */
+    public EdgeRequest(
+            String api,
+            String peer,
+            String clientId,
+            long session,
+            SortedSet<RequestSubject> subjects,
+            boolean isFromNode) {
+        this(api, peer, clientId, session, subjects, isFromNode, "", false);
+    }
+
+    /** {@return this request with a response that is empty} */
+    public EdgeRequest inVain() {
+        return new EdgeRequest(api, peer, clientId, session, subjects, isFromNode, member, true);
+    }
+
+    /** {@return the names of the subjects of one kind} */
+    public List<String> named(String kind) {
+        return subjects.stream()
+                .filter(subject -> subject.kind().equals(kind))
+                .map(RequestSubject::name)
+                .toList();
     }
 }

@@ -76,8 +76,8 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
         }
     }
 
-    /** The request waits until the test continues it. Later requests on the same connection wait behind it. */
-    record Hold(HeldRequests until) implements RequestVerdict {
+    /** The request or response waits until the test continues it. Later requests on the same connection wait behind it. */
+    record Hold(HeldRequests until) implements RequestVerdict, AnswerVerdict {
 
         @Override
         public void carryOut(Actions actions) {

@@ -14,6 +14,9 @@ import java.util.Set;
 /** Compares the effects of one list with their causes. It judges only what has happened since the world began. Threading: one thread. */
 public final class CauseCheck {
 
+    /** The name of the finding if a cause has had no effect. */
+    public static final String MISSING = "missing-effect";
+
     private final EffectQuery query;
     private final Map<String, List<Cause>> causes = new LinkedHashMap<>();
     private final Map<String, List<ReportedEffect>> effects = new LinkedHashMap<>();
@@ -114,7 +117,7 @@ public final class CauseCheck {
                 .filter(cause -> cause.isDue() && !effects.containsKey(name))
                 .findFirst()
                 .ifPresent(cause -> add(
-                        "missing-effect",
+                        MISSING,
                         Finding.Status.BROKEN,
                         RecordText.quoted(name) + " was never " + query.list() + ": "
                                 + cause.whyNever().get(),

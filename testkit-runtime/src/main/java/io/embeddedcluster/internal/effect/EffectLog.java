@@ -1,16 +1,21 @@
 package io.embeddedcluster.internal.effect;
 
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.history.TextRecording;
+import io.embeddedcluster.world.Instance;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +33,7 @@ public final class EffectLog implements AutoCloseable {
     /** A new map replaces this map when the log is cleared. */
     private volatile Map<String, Long> counts = new ConcurrentHashMap<>();
 
+    private final List<EffectWatcher> watchers = new CopyOnWriteArrayList<>();
     private boolean isClosed;
 
     /** Makes an empty log. */
@@ -51,6 +57,24 @@ public final class EffectLog implements AutoCloseable {
 
     /** Records that the present thread has had an effect. An application may still be at work while its cluster closes; its effects are then dropped. */
     public void add(String list, Object work) {
+        announce(list, Optional.empty(), Hazard.Side.BEFORE);
+        addUnannounced(list, work);
+        announce(list, Optional.empty(), Hazard.Side.AFTER);
+    }
+
+    /** {@return a function that removes the watcher again} */
+    public Runnable watch(EffectWatcher watcher) {
+        watchers.add(watcher);
+        return () -> watchers.remove(watcher);
+    }
+
+    /** Calls the watchers. */
+    public void announce(String list, Optional<Instance> instance, Hazard.Side side) {
+        watchers.forEach(watcher -> watcher.at(list, instance, side));
+    }
+
+    /** As {@link #add}, for a caller that announces the effect itself. */
+    public void addUnannounced(String list, Object work) {
         String value = RecordText.of(Objects.requireNonNull(work, "effect").toString());
         stored.add(new ReportedEffect(Thread.currentThread().getName(), list, value, stored.tick()));
         counts.merge(list, 1L, Long::sum);
@@ -79,6 +103,15 @@ public final class EffectLog implements AutoCloseable {
 
     /** Runs a check of a list, and keeps its findings until the next check of this list. */
     public List<Finding> check(String list, Function<List<ReportedEffect>, List<Finding>> check) {
+        Supplier<List<Finding>> judged = () -> checkNow(list, check);
+        for (EffectWatcher watcher : watchers) {
+            Supplier<List<Finding>> inner = judged;
+            judged = () -> watcher.judge(inner);
+        }
+        return judged.get();
+    }
+
+    private List<Finding> checkNow(String list, Function<List<ReportedEffect>, List<Finding>> check) {
         List<Finding> findings;
         try {
             findings = check.apply(all());

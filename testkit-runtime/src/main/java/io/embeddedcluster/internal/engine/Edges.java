@@ -2,8 +2,10 @@ package io.embeddedcluster.internal.engine;
 
 import io.embeddedcluster.fault.SeenRequest;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestRule;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -34,4 +36,12 @@ public interface Edges {
             Predicate<EdgeRequest> chosen,
             Firing firing,
             Consumer<SeenRequest> seen);
+
+    /**
+     * Installs a rule at each node, before all other rules.
+     *
+     * @param ruleOf gets the name of a node
+     * @return a function that removes the rules
+     */
+    Runnable install(String description, Function<String, RequestRule> ruleOf);
 }

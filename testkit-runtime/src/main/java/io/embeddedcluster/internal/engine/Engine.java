@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.MessageSources;
@@ -82,6 +83,11 @@ public interface Engine extends AutoCloseable {
 
     /** {@return whether the nodes use their disks, so that a fault of a disk can act} */
     default boolean writesToDisks() {
+        return true;
+    }
+
+    /** {@return whether a schedule may inject this kind of fault, if the engine has the capabilities} */
+    default boolean suits(FaultKind kind) {
         return true;
     }
 

@@ -65,7 +65,7 @@ public class ChaosTarget {
     }
 
     final boolean supports(FaultKind kind) {
-        return has(kind) && engine.capabilities().containsAll(needs(kind));
+        return has(kind) && engine.suits(kind) && engine.capabilities().containsAll(needs(kind));
     }
 
     /** {@return whether the cluster has the nodes for a fault at present, and can survive it} */

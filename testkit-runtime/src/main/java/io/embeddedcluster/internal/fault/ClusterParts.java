@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
@@ -64,5 +65,10 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
     /** {@return the history, if the nodes record it} */
     public Optional<History> recordedHistory() {
         return history().filter(History::isRecording);
+    }
+
+    /** {@return the cluster as applications and explorations see it} */
+    public Production production() {
+        return faults.production();
     }
 }

@@ -15,11 +15,13 @@ import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.hazard.Production;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -33,6 +35,7 @@ public class FaultInjector implements ClusterFaults {
     private final ActiveFaults active;
     private final Supplier<? extends List<? extends ClusterNode>> nodes;
     private @Nullable ChaosTarget target;
+    private volatile @Nullable Production production;
     private final RecordFiles recordFiles;
     private final Clients clients = new AllClients();
 
@@ -185,6 +188,16 @@ public class FaultInjector implements ClusterFaults {
     /** {@return this cluster as a schedule sees it} */
     protected ChaosTarget newTarget() {
         return new ChaosTarget(engine, active, this, nodes);
+    }
+
+    /** Says how the system of this cluster behaves in production. A handle calls this method before it returns the cluster. */
+    public final void knowProduction(Production own) {
+        production = own;
+    }
+
+    /** {@return this cluster as applications and explorations see it} */
+    protected Production production() {
+        return Objects.requireNonNullElseGet(production, () -> new Production(engine.name() + ".nodes", nodes));
     }
 
     @Override

@@ -29,4 +29,9 @@ public interface StreamHandler {
     default void onReset(String reason) {
         onClosed(reason);
     }
+
+    /** A TCP connection has ended with an error, such as a reset. By default, this calls {@link #onClosed}. */
+    default void onFailed(String reason) {
+        onClosed(reason);
+    }
 }

@@ -10,7 +10,7 @@ final class CommonVocabulary implements Vocabulary {
     @Override
     public Set<String> kinds() {
         return Vocabulary.words("""
-            connection-refused connection-reset defect fault fault-fired heal kill observer-failed pause
+            connection-refused connection-reset defect fault fault-fired heal instance-failed kill observer-failed pause
             power-loss process-ended raft-disk-failed raft-election-started raft-leader-elected raft-leader-left
             raft-leader-lost-majority raft-leadership-kept raft-leadership-offered raft-leadership-transfer
             raft-log-tail-cut raft-message-dropped raft-reconfiguration raft-snapshot-installed

@@ -12,8 +12,11 @@ import java.util.regex.Pattern;
 /** Reads the entries {@code fault} and {@code heal} of a journal. */
 public final class FaultEntries {
 
-    /** Matches the descriptions of schedules, of reactions to events, and of logs of requests. */
-    public static final Pattern PLAN = Pattern.compile("faults\\.schedule\\(|(once|each time) when |record of ");
+    /** Begins the description of a fault that waits for a moment. */
+    public static final String AIM = "wait for the moment of ";
+
+    /** Matches the descriptions of schedules, of faults that wait for an event or a moment, and of logs of requests. */
+    public static final Pattern PLAN = Pattern.compile("faults\\.schedule\\(|(once|each time) when |record of |" + AIM);
 
     /** The entry {@code heal} has the description of the fault, then this text, and then a count. */
     public static final String FIRED = " fired=";

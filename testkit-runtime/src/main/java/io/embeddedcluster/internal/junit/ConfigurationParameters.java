@@ -23,6 +23,12 @@ public final class ConfigurationParameters {
     /** The seed of the clusters of all systems, unless the parameter of a system has another seed. */
     static final String WORLD_SEED = "embeddedcluster.seed";
 
+    /** For how many seconds an exploration runs, unless its annotation says so. */
+    public static final String EXPLORE_SECONDS = "embeddedcluster.explore.seconds";
+
+    /** The part of an exploration that this JVM runs, as in {@code 2/8}. */
+    public static final String EXPLORE_SHARD = "embeddedcluster.explore.shard";
+
     private final String prefix;
     private final String seed;
     private final List<String> numbers;
@@ -70,7 +76,7 @@ public final class ConfigurationParameters {
 
     private Set<String> names(Set<String> settingNames) {
         Set<String> names = new TreeSet<>(settingNames);
-        names.add(seed);
+        names.addAll(List.of(seed, EXPLORE_SECONDS, EXPLORE_SHARD));
         numbers.forEach(number -> names.add(prefix + number));
         return names;
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Writes the whole journal of a world and its HTML report to files if its test failed. The files are next to the reports of the build,
  * where CI collects them.
  */
-final class FailureFile {
+public final class FailureFile {
 
     /** One part of JUnit's unique id. The group is its value, without the parameters of a method. */
     private static final Pattern ID_PART = Pattern.compile("\\[(?!engine)[^:]+:([^](]+)[^]]*]");
@@ -70,6 +70,13 @@ final class FailureFile {
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             return "could not be written: " + e;
         }
+    }
+
+    /** {@return the path of another file for this test, in a folder that exists} */
+    public static Path of(ExtensionContext test, String ending) throws IOException {
+        return Files.createDirectories(reports())
+                .resolve(fileName(name(test)) + ending)
+                .toAbsolutePath();
     }
 
     /** {@return the class and the method, with the number of the run if there are several} */

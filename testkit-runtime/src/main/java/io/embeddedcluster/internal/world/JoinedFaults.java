@@ -10,6 +10,9 @@ import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.SeededSchedule;
+import io.embeddedcluster.internal.moment.MomentInjector;
+import io.embeddedcluster.internal.moment.Moments;
+import io.embeddedcluster.world.MomentFaults;
 import io.embeddedcluster.world.WorldFaults;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** The faults of all members of a world. Threading: any thread but an event loop. */
-record JoinedFaults(Supplier<List<ClusterParts>> members) implements WorldFaults {
+record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) implements WorldFaults {
 
     /**
      * A member of one side of a split.
@@ -104,6 +107,11 @@ record JoinedFaults(Supplier<List<ClusterParts>> members) implements WorldFaults
     public FaultSchedule schedule(long seed) {
         return SeededSchedule.of(
                 () -> members.get().stream().map(ClusterParts::target).toList(), seed);
+    }
+
+    @Override
+    public MomentFaults at(String moment) {
+        return new MomentInjector(moments, moment, 1);
     }
 
     @Override

@@ -4,17 +4,22 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
+import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.host.live.Relay;
+import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.report.Report;
 import io.embeddedcluster.internal.toxiproxy.ToxiproxyServer;
+import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.InstanceFactory;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.ServiceLink;
 import io.embeddedcluster.world.World;
@@ -25,8 +30,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,6 +52,7 @@ public final class JoinedWorld implements World {
     private final List<RunningCluster> outerLinks;
     private final List<RunningCluster> ownLinks = new CopyOnWriteArrayList<>();
     private final WorldTimeline timeline = new WorldTimeline(this::members);
+    private final Moments moments = new Moments(this::members);
     private final long beginMicros;
     private final ToLongFunction<String> effectCounts;
 
@@ -85,7 +93,7 @@ public final class JoinedWorld implements World {
         return clusters.stream().map(ClusterParts::cluster).toList();
     }
 
-    /** {@return each link as a cluster of one node} */
+    /** {@return each link as a cluster of one node, and each application as a cluster of its instances} */
     public List<RunningCluster> links() {
         return Stream.concat(outerLinks.stream(), ownLinks.stream()).toList();
     }
@@ -98,20 +106,58 @@ public final class JoinedWorld implements World {
 
     @Override
     public synchronized ServiceLink link(String name, String address) {
-        requireOpen();
-        if (!NAME.matcher(name).matches()
-                || name.equals(LinkName.CLIENT)
-                || name.equals("cluster")
-                || timeline.nodeNames().contains(name)) {
-            throw new IllegalArgumentException("link: \"" + name
-                    + "\" (expected: a word in lower case, such as db, that names no node and no other link)");
-        }
-        RunningCluster link = new EngineHandle(new LinkEngine(name, Relay.resolveUpstream(address), seed()));
-        ownLinks.add(link);
+        requireNew("link", name, "db");
+        EngineHandle link = new EngineHandle(new LinkEngine(name, Relay.resolveUpstream(address), seed()));
+        link.faults().knowProduction(new Production("link." + name, link::nodes));
+        add(link);
         if (toxiproxy != null) {
             whenClosed.add(toxiproxy.add(link));
         }
         return new LinkHandle(link);
+    }
+
+    /** Starts the instances without the lock, because a factory can use the world. */
+    @Override
+    public Application application(String name, int instanceCount, InstanceFactory factory) {
+        ApplicationEngine engine;
+        synchronized (this) {
+            requireNew("application", name, "shipper");
+            ApplicationEngine.requireCount(instanceCount);
+            engine = new ApplicationEngine(name, seed(), Objects.requireNonNull(factory, "factory"), this::members);
+            add(new EngineHandle(engine));
+        }
+        return engine.start(instanceCount);
+    }
+
+    private void add(RunningCluster member) {
+        ownLinks.add(member);
+        moments.membersChanged();
+    }
+
+    private void requireNew(String what, String name, String example) {
+        requireOpen();
+        if (!NAME.matcher(name).matches()
+                || name.equals(LinkName.CLIENT)
+                || name.equals("cluster")
+                || timeline.nodeNames().stream().anyMatch(node -> node.matches(name + "(-\\d+)?"))
+                || applications()
+                        .anyMatch(
+                                application -> application.application().name().equals(name))) {
+            throw new IllegalArgumentException(what + ": \"" + name + "\" (expected: a word in lower case, such as "
+                    + example + ", that names no node, link or application)");
+        }
+    }
+
+    private Stream<ApplicationEngine> applications() {
+        return members().stream()
+                .map(ClusterParts::engine)
+                .filter(ApplicationEngine.class::isInstance)
+                .map(ApplicationEngine.class::cast);
+    }
+
+    /** {@return the moments of the application's work} */
+    public Moments moments() {
+        return moments;
     }
 
     private void requireOpen() {
@@ -129,7 +175,7 @@ public final class JoinedWorld implements World {
 
     @Override
     public WorldFaults faults() {
-        return new JoinedFaults(this::members);
+        return new JoinedFaults(this::members, moments);
     }
 
     @Override
@@ -190,7 +236,9 @@ public final class JoinedWorld implements World {
         List<CheckResult> results = new ArrayList<>();
         List<CheckFailedError> failures = new ArrayList<>();
         List<ClusterStateException> unknown = new ArrayList<>();
-        for (RunningCluster cluster : clusters()) {
+        for (RunningCluster cluster : Stream.concat(
+                        links().stream().filter(JoinedWorld::isApplication), clusters().stream())
+                .toList()) {
             try {
                 results.add(cluster.check());
             } catch (CheckFailedError failure) {
@@ -226,10 +274,22 @@ public final class JoinedWorld implements World {
     }
 
     @Override
-    public synchronized void close() {
-        isClosed = true;
-        whenClosed.forEach(Runnable::run);
-        whenClosed.clear();
-        ownLinks.forEach(RunningCluster::close);
+    public void close() {
+        List<Runnable> closings = new ArrayList<>();
+        synchronized (this) {
+            isClosed = true;
+            closings.add(moments::close);
+            closings.addAll(whenClosed);
+            whenClosed.clear();
+            // An instance may need its links to close in order.
+            ownLinks.stream()
+                    .sorted(Comparator.comparing(member -> !isApplication(member)))
+                    .forEach(member -> closings.add(member::close));
+        }
+        Closings.runAll(closings);
+    }
+
+    private static boolean isApplication(RunningCluster member) {
+        return ClusterParts.of(member).engine() instanceof ApplicationEngine;
     }
 }

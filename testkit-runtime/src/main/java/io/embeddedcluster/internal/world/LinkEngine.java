@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
-import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
@@ -46,7 +45,7 @@ final class LinkEngine extends LiveEngine {
 
     @Override
     public Set<Capability> capabilities() {
-        return Set.of(NodeCapability.LINK_FAULTS, NodeCapability.EVENTS);
+        return Set.of(NodeCapability.LINK_FAULTS, NodeCapability.REQUEST_FAULTS, NodeCapability.EVENTS);
     }
 
     @Override
@@ -65,8 +64,8 @@ final class LinkEngine extends LiveEngine {
         public void start() {
             String address = service.getAddress().getHostAddress();
             host.network()
-                    .listen(client -> JoinedStreams.join(
-                            client, handler -> host.network().connect(address, service.getPort(), handler)));
+                    .listen(client -> new LinkConversation(host, client.peer())
+                            .join(client, handler -> host.network().connect(address, service.getPort(), handler)));
         }
 
         @Override

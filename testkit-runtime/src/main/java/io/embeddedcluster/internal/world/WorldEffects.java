@@ -13,10 +13,12 @@ import io.embeddedcluster.internal.history.CauseSearch;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.EffectsCheck;
+import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -62,6 +64,49 @@ final class WorldEffects<T> implements Effects<T> {
     @Override
     public void add(T work) {
         log.add(name, work);
+    }
+
+    @Override
+    public Effects<T> by(Instance instance) {
+        return new OfInstance(instance.guard(name, work -> log.addUnannounced(name, work)));
+    }
+
+    /** The same list, to which one instance adds. */
+    private final class OfInstance implements Effects<T> {
+        private final Consumer<T> adding;
+
+        OfInstance(Consumer<T> adding) {
+            this.adding = adding;
+        }
+
+        WorldEffects<T> all() {
+            return WorldEffects.this;
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public void add(T work) {
+            adding.accept(work);
+        }
+
+        @Override
+        public Effects<T> by(Instance other) {
+            return all().by(other);
+        }
+
+        @Override
+        public long count() {
+            return all().count();
+        }
+
+        @Override
+        public EffectsCheck<T> check() {
+            return all().check();
+        }
     }
 
     @Override
@@ -125,12 +170,12 @@ final class WorldEffects<T> implements Effects<T> {
                 throw new IllegalArgumentException("namedBy, but the causes " + causes.name()
                         + " are no messages (expected: the same names in both lists)");
             }
-            if (!(causes instanceof WorldEffects<?> other) || other.log != log) {
+            Effects<?> whole = causes instanceof WorldEffects<?>.OfInstance part ? part.all() : causes;
+            if (!(whole instanceof WorldEffects<?> other) || other.log != log) {
                 throw new IllegalArgumentException("causes: " + causes + " (expected: effects of the same world)");
             }
             EffectQuery query = new EffectQuery(name, guarantee, beginMicros, clock.tick());
-            return result(
-                    causes.count() + " " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
+            return result("the effects " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
         }
 
         private CheckResult ofSources(Guarantee guarantee, String source, String[] moreSources) {

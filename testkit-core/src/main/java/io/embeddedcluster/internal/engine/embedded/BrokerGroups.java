@@ -58,6 +58,11 @@ final class BrokerGroups implements Groups {
         });
     }
 
+    /** {@return the answer of the coordinator of a group; empty if it has no coordinator now} */
+    <T> Optional<T> ask(String groupId, Function<GroupShard, T> question) {
+        return leaderOfItsPartition(groupId).flatMap(broker -> ask(broker, groupId, question));
+    }
+
     private <T> Optional<T> ask(int broker, String groupId, Function<GroupShard, T> question) {
         return running.broker(broker)
                 .ask(

@@ -71,6 +71,11 @@ final class BrokerTransactions implements Transactions {
         });
     }
 
+    /** {@return the answer of the coordinator of a transactional id; empty if it has no coordinator now} */
+    <T> Optional<T> ask(String transactionalId, Function<TransactionShard, T> question) {
+        return leaderOfItsPartition(transactionalId).flatMap(broker -> ask(broker, transactionalId, question));
+    }
+
     private <T> Optional<T> ask(int broker, String transactionalId, Function<TransactionShard, T> question) {
         return running.broker(broker)
                 .ask(

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.ClientListener;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.Groups;
@@ -223,5 +224,10 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     protected void closeNodes() {
         running.close();
+    }
+
+    @Override
+    public CoordinatorFaults coordinatorFaults() {
+        return new BrokerCoordinatorFaults(groups, transactions);
     }
 }

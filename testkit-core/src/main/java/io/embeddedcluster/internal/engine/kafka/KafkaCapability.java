@@ -43,5 +43,8 @@ public enum KafkaCapability implements Capability {
     /** The engine makes brokers that accept OAUTHBEARER, and issues the tokens. */
     TOKENS,
     /** The engine gives brokers several listeners. */
-    EXTRA_LISTENERS
+    EXTRA_LISTENERS,
+
+    /** The engine expels and adds members of groups, lets transactions time out, and fences producers. */
+    COORDINATOR_FAULTS
 }

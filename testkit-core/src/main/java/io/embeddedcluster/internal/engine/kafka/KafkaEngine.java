@@ -117,4 +117,9 @@ public interface KafkaEngine extends Engine {
 
     /** {@return the state of the quorum nodes, and the sessions of their clients} */
     Ensemble ensemble();
+
+    /** {@return the faults of groups and transactions; needs {@link KafkaCapability#COORDINATOR_FAULTS}} */
+    default CoordinatorFaults coordinatorFaults() {
+        throw new IllegalStateException("engine " + name() + " has no faults of coordinators");
+    }
 }

@@ -21,11 +21,11 @@ public final class KafkaVocabulary implements Vocabulary {
             controller-resigned coordinator-began disk-sync-failed fetcher-disconnected follower-append-refused
             follower-began group-rebalanced isr-changed leader-began leader-elected leader-ended leader-lost
             leadership-listener-failed log-cleaned log-deleted log-kept log-not-cleaned log-recovered
-            log-restarted log-set-aside log-truncated malformed-request member-expelled member-left
+            log-restarted log-set-aside log-truncated malformed-request member-expel member-expelled member-left producer-fence
             offset-lookup-failed old-segments-deleted quorum-not-serving quorum-read-only quorum-remark
             quorum-serving quota-removed quota-set replicas-changed request-refused response-too-long
             sasl-failed session-disconnect session-expire session-expired session-move token-not-issued
-            token-refused topic-created topic-deleted topic-not-created transaction-aborted user-added
+            token-refused topic-created topic-deleted topic-not-created transaction-aborted transaction-time-out user-added
             user-credential-changed user-password-changed user-removed weak-producer zk-connection-lost
             zk-session-expired znode-malformed znode-refused
             """);
@@ -33,7 +33,13 @@ public final class KafkaVocabulary implements Vocabulary {
 
     @Override
     public Set<String> momentaryFaults() {
-        return Set.of("session-expire", "session-disconnect", "session-move");
+        return Set.of(
+                "member-expel",
+                "producer-fence",
+                "transaction-time-out",
+                "session-expire",
+                "session-disconnect",
+                "session-move");
     }
 
     @Override

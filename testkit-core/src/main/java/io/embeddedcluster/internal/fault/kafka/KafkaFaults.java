@@ -5,8 +5,10 @@ import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.GroupFaults;
 import io.embeddedcluster.fault.NodeFaults;
 import io.embeddedcluster.fault.Reaction;
+import io.embeddedcluster.fault.TransactionFaults;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -14,6 +16,7 @@ import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.EventReaction;
 import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.hazard.Production;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -84,8 +87,25 @@ public class KafkaFaults extends FaultInjector implements Faults {
     }
 
     @Override
+    public GroupFaults group(String groupId) {
+        requireBrokers(engine);
+        return new KafkaGroupFaults(engine, active, groupId);
+    }
+
+    @Override
+    public TransactionFaults transaction(String transactionalId) {
+        requireBrokers(engine);
+        return new KafkaTransactionFaults(engine, active, transactionalId);
+    }
+
+    @Override
     public Reaction when(Event event) {
         return new EventReaction(engine, active, event, entry -> new KafkaFaultsAtEvent(nodes, engine, active, entry));
+    }
+
+    @Override
+    protected Production production() {
+        return new KafkaProduction(nodes, engine, this);
     }
 
     @Override

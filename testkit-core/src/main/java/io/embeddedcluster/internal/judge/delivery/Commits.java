@@ -26,6 +26,15 @@ final class Commits {
         return before(key, beforeMicros).filter(commit -> !hasFailed(commit)).reduce((earlier, later) -> later);
     }
 
+    /** {@return the first commit after a fetch that has taken effect, and has passed this offset} */
+    Optional<Committed> firstBeyond(GroupPartition key, long offset, Fetched fetch) {
+        return before(key, Long.MAX_VALUE)
+                .filter(commit -> commit.offset() > offset
+                        && commit.call().beginMicros() > fetch.call().beginMicros()
+                        && hasTakenEffect(commit))
+                .findFirst();
+    }
+
     /** {@return the last attempt before this time to commit the record of a fetch, after this fetch} */
     Optional<Committed> lastAttempt(GroupPartition key, long offset, Fetched fetch, long beforeMicros) {
         List<Committed> attempts = before(key, beforeMicros)

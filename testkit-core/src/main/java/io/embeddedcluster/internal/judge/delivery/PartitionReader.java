@@ -75,7 +75,23 @@ record PartitionReader(String name, String group, List<Tenure> tenures, List<Fet
         GroupPartition key = new GroupPartition(group, fetch.partition());
         Optional<Committed> last =
                 commits.last(key, Long.MAX_VALUE).filter(commit -> commit.offset() > record.offset());
-        Optional<Committed> attempt = last.or(() -> commits.lastAttempt(key, record.offset(), fetch, Long.MAX_VALUE));
+        Optional<Committed> attempt = last.map(latest ->
+                        commits.firstBeyond(key, record.offset(), fetch).orElse(latest))
+                .or(() -> commits.lastAttempt(key, record.offset(), fetch, Long.MAX_VALUE));
+        Optional<Tenure> skipping = tenures.stream()
+                .filter(next -> !next.fetches.isEmpty()
+                        && next.fetches.get(0).call().beginMicros()
+                                > fetch.call().endMicros()
+                        && next.fetches.get(0).offset() > record.offset())
+                .findFirst();
+        if (attempt.isEmpty() && skipping.isPresent()) {
+            return Reason.of(
+                    fetched + ", and " + name
+                            + " has not committed it; the next owner of the partition did not get it: "
+                            + skipping.get().reasonOfStart(),
+                    fetch.call(),
+                    skipping.get().assignment.call());
+        }
         if (attempt.isEmpty()) {
             return Reason.of(
                     fetched + ", and " + name

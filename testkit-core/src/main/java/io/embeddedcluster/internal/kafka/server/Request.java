@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
 import io.embeddedcluster.internal.kafka.wire.StringTooLongException;
 import io.embeddedcluster.internal.kafka.wire.Throttled;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,7 +96,9 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
                     context.clientId(),
                     NO_SESSION,
                     dispatcher.subjects(handler, body),
-                    context.isInternal());
+                    context.isInternal(),
+                    MemberIds.of(body),
+                    false);
             atEdge = known;
         }
         return known;
@@ -310,7 +313,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
             return;
         }
         recordRefusals(response);
-        sendThroughEdge(encoded);
+        sendThroughEdge(encoded, response);
     }
 
     /** {@return whether the broker serves this version; always true, except for ApiVersions} */
@@ -326,7 +329,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
                             if (error != ErrorCode.UNKNOWN_SERVER_ERROR) {
                                 recordRefusals(refusal);
                             }
-                            sendThroughEdge(encode(refusal));
+                            sendThroughEdge(encode(refusal), refusal);
                         },
                         () -> pending.close(
                                 described() + " is refused with " + error + ", but the client expects no response"));
@@ -339,13 +342,22 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         }
     }
 
-    private void sendThroughEdge(ByteBuffer[] response) {
+    private void sendThroughEdge(ByteBuffer[] response, R message) {
         InstalledRules rules = host().edge().rules();
         if (rules == null) {
             pending.send(response);
         } else {
-            new RequestPassage(host(), this, pending, () -> pending.send(response)).release(atEdge());
+            new RequestPassage(host(), this, pending, () -> pending.send(response))
+                    .release(hasNoRecords(message) ? atEdge().inVain() : atEdge());
         }
+    }
+
+    private static boolean hasNoRecords(WireMessage response) {
+        return response instanceof FetchResponse fetch
+                && fetch.responses().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(FetchResponse.PartitionData::records)
+                        .allMatch(records -> records == null || records.sizeBytes() == 0);
     }
 
     /** Sends an error that a rule of the edge has chosen. */

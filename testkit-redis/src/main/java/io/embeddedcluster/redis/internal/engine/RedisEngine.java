@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -238,6 +239,22 @@ public final class RedisEngine extends ServersEngine {
         FrozenTopology frozen = frozenTopologies.get(index);
         frozen.add(picture);
         return Disturbance.of(picture::shownCount, () -> frozen.remove(picture));
+    }
+
+    @Override
+    public void endLeases(Predicate<String> addresses) {
+        slots.forEach(slot -> slot.ask("let keys expire", node -> node.endLeases(addresses)));
+    }
+
+    @Override
+    public Optional<Boolean> isDrained() {
+        return recording.queues().names().isEmpty()
+                ? Optional.empty()
+                : Optional.of(slots.stream()
+                        .allMatch(slot -> slot.ask(
+                                        "look for jobs",
+                                        node -> !node.inspection().mayHaveJobs())
+                                .orElse(false)));
     }
 
     @Override

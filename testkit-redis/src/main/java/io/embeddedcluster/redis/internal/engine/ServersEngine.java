@@ -5,6 +5,8 @@ import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.redis.internal.check.LossStory;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Runs Redis servers: our own, or real ones. Threading: any thread but an event loop. */
 public abstract class ServersEngine extends LiveEngine {
@@ -42,5 +44,13 @@ public abstract class ServersEngine extends LiveEngine {
     @Override
     public final boolean hasRecovered() {
         return topology().hasRecovered();
+    }
+
+    /** Lets the short-lived keys expire that the clients with these addresses have changed last. Real servers keep the keys. */
+    public void endLeases(Predicate<String> addresses) {}
+
+    /** {@return whether the servers have no list, stream or sorted set any more; empty if the history shows no queue} */
+    public Optional<Boolean> isDrained() {
+        return Optional.empty();
     }
 }

@@ -64,7 +64,7 @@ public final class Topology {
                 .toList();
     }
 
-    List<String> masters() {
+    public List<String> masters() {
         return roles().entrySet().stream()
                 .filter(server -> server.getValue().master().isEmpty())
                 .map(server -> servers.get(server.getKey() - 1).slot().name().value())

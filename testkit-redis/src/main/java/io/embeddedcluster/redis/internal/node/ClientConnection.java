@@ -229,8 +229,14 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             return;
         }
         EdgeRequest atEdge = atEdge(request);
-        Consumer<Reply> answerAtEdge = reply -> new Step(request, true, () -> answer(reply)).release(atEdge);
+        Consumer<Reply> answerAtEdge = reply ->
+                new Step(request, true, () -> answer(reply)).release(isEmpty(reply) ? atEdge.inVain() : atEdge);
         new Step(request, false, () -> run(request, answerAtEdge)).admit(atEdge);
+    }
+
+    private static boolean isEmpty(Reply reply) {
+        return reply instanceof Reply.Null
+                || (reply instanceof Reply.Many many && many.elements().isEmpty());
     }
 
     private void run(List<Bytes> request, Consumer<Reply> answer) {

@@ -7,6 +7,7 @@ import io.embeddedcluster.redis.internal.check.ServerView;
 import io.embeddedcluster.redis.internal.data.HyperLogLog;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.ListValue;
+import io.embeddedcluster.redis.internal.data.SortedSetValue;
 import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.data.stream.StreamEffects;
 import io.embeddedcluster.redis.internal.data.stream.StreamId;
@@ -80,6 +81,20 @@ public final class Inspection {
                     .forEach(entry -> ids.add(entry.id().toString()));
         }
         return Optional.of(ids);
+    }
+
+    /** {@return whether a key has a type in which applications keep jobs} */
+    public boolean mayHaveJobs() {
+        return databases.stream().anyMatch(keys -> {
+            keys.setObeying(true);
+            boolean hasJobs = keys.keys().stream()
+                    .flatMap(key -> keys.find(key).stream())
+                    .anyMatch(value -> value instanceof ListValue
+                            || value instanceof StreamValue
+                            || value instanceof SortedSetValue);
+            keys.setObeying(false);
+            return hasJobs;
+        });
     }
 
     /** {@return the digest of all data} */

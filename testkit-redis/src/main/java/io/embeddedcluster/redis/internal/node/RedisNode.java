@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** One run of a Redis server on its host. */
 public final class RedisNode implements NodeProgram {
@@ -78,6 +79,12 @@ public final class RedisNode implements NodeProgram {
     /** {@return the keys of a request; the server need not run} */
     public List<RequestSubject> subjects(List<Bytes> request) {
         return server.subjects(request);
+    }
+
+    /** Lets the short-lived keys expire that the clients with these addresses have changed last, while the edge had rules. */
+    public RedisNode endLeases(Predicate<String> addresses) {
+        server.endLeases(addresses);
+        return this;
     }
 
     /** {@return the answers for a check} */

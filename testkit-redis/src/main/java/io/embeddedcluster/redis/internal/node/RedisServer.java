@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The databases of one server, and the commands that clients run on them. */
 final class RedisServer {
@@ -73,6 +74,7 @@ final class RedisServer {
     private final Optional<ClusterPart> cluster;
     private final Admission admission;
     private final Pause pause = new Pause();
+    private final Leases leases = new Leases();
     private final HashOrder order;
     private final QueueRecorder queues;
 
@@ -212,7 +214,9 @@ final class RedisServer {
         Call call = new Call(request, client, databases.get(client.database()));
         long offset = copies.replication().offset();
         long position = copies.position();
+        leases.changesBy(host.edge().rules() == null ? "" : client.address());
         Reply reply = run(call, request);
+        leases.changesBy("");
         queues.served(client);
         tracking.handled(client, request.get(0));
         effects.endGroup().ifPresent(write -> copies.note(write, command, call));
@@ -262,6 +266,14 @@ final class RedisServer {
         queues.skip();
         effects.endGroup();
         waiters.serve();
+    }
+
+    /** Lets the short-lived keys expire that some clients have changed last. */
+    void endLeases(Predicate<String> addresses) {
+        setTime();
+        if (!copies.replication().isReplica()) {
+            repeat(leases.ending(databases, addresses));
+        }
     }
 
     /** Deletes keys that another server has got from a client's {@code MIGRATE}. */
@@ -453,6 +465,7 @@ final class RedisServer {
 
         @Override
         public void changed(Bytes key) {
+            leases.changed(database, key);
             effects.changed(key);
             events.changed(database, key);
             tracking.changed(key);

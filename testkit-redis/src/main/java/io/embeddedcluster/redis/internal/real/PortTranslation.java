@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,9 +22,13 @@ record PortTranslation(List<ServerPorts> servers) {
     }
 
     String forClient(String text) {
-        return PORT.matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) + translate(found.group(2), ServerPorts::announced, ServerPorts::node)));
+        return replace(text, port -> translate(port, ServerPorts::announced, ServerPorts::node));
+    }
+
+    /** {@return a reply with other ports} */
+    static String replace(String reply, UnaryOperator<String> other) {
+        return PORT.matcher(reply)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + other.apply(found.group(2))));
     }
 
     /** {@return the port at which a server must replicate the server that clients know by this port} */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Disturbs and watches the requests that clients send to the nodes of a cluster. Threading: any thread but an event loop. */
@@ -51,6 +52,15 @@ final class NodeEdges implements Edges {
                 new RequestFault(chosen, firing, RequestVerdict.PASS, AnswerVerdict.PASS, false),
                 Edge::installFirst,
                 (slot, request) -> seen.accept(seen(slot.name().value(), request)));
+    }
+
+    @Override
+    public Runnable install(String description, Function<String, RequestRule> ruleOf) {
+        List<Runnable> removals = live.slots().stream()
+                .map(slot -> slot.edge()
+                        .installFirst(description, ruleOf.apply(slot.name().value())))
+                .toList();
+        return () -> removals.forEach(Runnable::run);
     }
 
     private static SeenRequest seen(String node, EdgeRequest request) {

@@ -153,15 +153,19 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         if (cause.getCause() instanceof SSLException refusal) {
             host.journal().record("tls-refused", "peer=" + peer + " reason=" + TlsHandshake.reason(refusal));
         }
-        closedByPeer("connection to " + peer + " failed: " + cause.getMessage());
+        ended(last -> last.onFailed("connection to " + peer + " failed: " + cause.getMessage()));
         channel.close();
     }
 
     private void closedByPeer(String reason) {
+        ended(last -> last.onClosed(reason));
+    }
+
+    private void ended(Consumer<StreamHandler> event) {
         incoming.carry(new Arrival(() -> {
             leave();
             if (handler != null) {
-                handler.onClosed(reason);
+                event.accept(handler);
             }
         }));
     }

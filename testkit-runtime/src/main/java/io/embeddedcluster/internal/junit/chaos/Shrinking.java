@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import io.embeddedcluster.internal.junit.FreshRuns;
+import io.embeddedcluster.internal.junit.Note;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,11 +14,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -76,7 +76,7 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
             failure.addSuppressed(new Note("The test fails without any fault: it failed before the first one."));
             return;
         }
-        Optional<String> obstacle = obstacle();
+        Optional<String> obstacle = new FreshRuns(declarations, template).obstacle();
         failure.addSuppressed(new Note(obstacle.map(reason -> "The schedule is not shrunk, because " + reason)
                 .orElse("The smallest schedule that fails follows in the output, after the last run of this test.")));
         if (obstacle.isEmpty()) {
@@ -98,23 +98,6 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
                     world.clusters().get(i).seed());
         }
         return seeds;
-    }
-
-    /** {@return why reruns would not begin in a known state, or would not follow one another} */
-    private Optional<String> obstacle() {
-        if (template.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS))) {
-            return Optional.of("all runs use the same test instance (expected: Lifecycle.PER_METHOD)");
-        }
-        if (declarations.stream().anyMatch(ClusterDeclaration::isHeldBeyondTest)) {
-            return Optional.of("a static field or a @BeforeAll method has the cluster, so a rerun cannot get a new one"
-                    + " (expected: only the test and its instance receive the cluster)");
-        }
-        if (template.getExecutionMode() == ExecutionMode.CONCURRENT
-                && template.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
-                        .orElse(false)) {
-            return Optional.of("JUnit executes the runs in parallel (expected: @Execution(SAME_THREAD) on the method)");
-        }
-        return Optional.empty();
     }
 
     /**
@@ -148,11 +131,8 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
         String name =
                 "rerun " + rerunCount + ": faults " + candidate.faults() + ", every " + candidate.everyMillis() + " ms";
         Rerun rerun = new Rerun(name, failed.schedule().shrunkTo(candidate), timeLeft);
-        declarations
-                .get(0)
-                .otherOwner()
-                .ifPresent(owner -> owner.replace(
-                        template, failed.seeds().values().iterator().next()));
+        new FreshRuns(declarations, template)
+                .replaceClustersOfOwner(failed.seeds().values().iterator().next());
         junit.accept(rerun);
         if (!rerun.hasStarted()) {
             throw new RerunNotStarted();
@@ -162,16 +142,6 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
             faultsInWords.put(candidate, rerun.faults());
         }
         return isSame;
-    }
-
-    /** A line below the stack trace of the failure. It has no stack trace of its own. */
-    private static final class Note extends Exception {
-
-        private static final long serialVersionUID = 1L;
-
-        Note(String text) {
-            super(text, null, false, false);
-        }
     }
 
     private static final class RerunNotStarted extends RuntimeException {

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * @param anomaly the name of the first anomaly, if a check has failed
  * @param lines the lines of the test class in the stack trace
  */
-record Symptom(Class<? extends Throwable> type, Optional<String> anomaly, List<Integer> lines) {
+public record Symptom(Class<? extends Throwable> type, Optional<String> anomaly, List<Integer> lines) {
 
-    static Symptom of(Throwable failure, ExtensionContext run) {
+    public static Symptom of(Throwable failure, ExtensionContext run) {
         Optional<String> anomaly = failure instanceof CheckFailedError check
                 ? check.result().anomalies().stream().map(Anomaly::name).findFirst()
                 : Optional.empty();

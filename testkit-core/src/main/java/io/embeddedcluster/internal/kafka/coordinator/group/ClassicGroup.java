@@ -352,4 +352,9 @@ final class ClassicGroup implements Group {
         members.find(identity.memberId()).ifPresent(rebalance::renewSession);
         return ErrorCode.NONE;
     }
+
+    @Override
+    public void expel(String memberId) {
+        members.find(memberId).ifPresent(rebalance::expel);
+    }
 }

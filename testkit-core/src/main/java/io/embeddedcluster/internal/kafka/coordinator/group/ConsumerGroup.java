@@ -303,7 +303,8 @@ final class ConsumerGroup implements Group {
     }
 
     /** A member was silent for too long, or did not revoke its partitions in time. */
-    private void expel(String memberId) {
+    @Override
+    public void expel(String memberId) {
         timers.stop(memberId);
         state.find(memberId).filter(member -> context.rules().mustExpel(false)).ifPresent(member -> {
             journal.expelled(member.clientId(), "no heartbeat in time, or partitions not revoked in time");

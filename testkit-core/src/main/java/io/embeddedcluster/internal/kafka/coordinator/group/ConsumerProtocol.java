@@ -82,6 +82,15 @@ public final class ConsumerProtocol {
         return partitions;
     }
 
+    /** {@return the subscription of a consumer that has no partitions yet, as bytes} */
+    static byte[] subscription(List<String> topics) {
+        WireWriter out = new WireWriter();
+        out.writeInt16((short) 0);
+        out.writeArray(topics, false, topic -> out.writeString(topic, false));
+        out.writeNullableBytes(null, false);
+        return out.toByteArray();
+    }
+
     /** {@return the assignment as bytes} */
     static byte[] assignment(short version, List<TopicPartition> partitions) {
         TreeMap<String, List<Integer>> byTopic = new TreeMap<>();

@@ -63,4 +63,7 @@ sealed interface Group permits ClassicGroup, ConsumerGroup {
 
     /** Another broker now coordinates the group, or the group no longer exists. Waiting requests get this error. */
     void end(ErrorCode reason);
+
+    /** Removes a member as if its session had timed out. Does nothing if there is no such member. */
+    void expel(String memberId);
 }

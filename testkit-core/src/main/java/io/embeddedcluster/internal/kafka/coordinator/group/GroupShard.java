@@ -15,8 +15,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The groups in one partition of {@code __consumer_offsets}, with their members and their committed offsets. */
 public final class GroupShard implements CoordinatorShard {
@@ -210,6 +213,38 @@ public final class GroupShard implements CoordinatorShard {
         return groups.find(groupId)
                 .map(group -> group.leave(leaving))
                 .orElseGet(() -> Collections.nCopies(leaving.size(), ErrorCode.UNKNOWN_MEMBER_ID));
+    }
+
+    /** Removes members as if their sessions had timed out, and returns whether the group had such a member. */
+    public boolean expel(String groupId, Predicate<String> memberIds) {
+        List<String> chosen = memberIds(groupId).filter(memberIds).toList();
+        chosen.forEach(memberId -> groups.find(groupId).ifPresent(group -> group.expel(memberId)));
+        return !chosen.isEmpty();
+    }
+
+    private Stream<String> memberIds(String groupId) {
+        return describe(groupId).stream()
+                .flatMap(group -> group.members().stream())
+                .map(member -> member.identity().memberId());
+    }
+
+    /** Lets a {@link Visitor} join, and returns its name; empty unless the members of the group are plain consumers. */
+    public Optional<String> addVisitor(String groupId) {
+        return groups.find(groupId)
+                .filter(Group::hasMembers)
+                .flatMap(group -> group.subscribedTopics()
+                        .flatMap(topics -> new Visitor(this, context, groupId, new TreeSet<>(topics))
+                                .join(group, settings.minSessionTimeout())));
+    }
+
+    /** Lets a visitor leave. Returns the error of each member that had its name. */
+    public List<ErrorCode> removeVisitor(String groupId, String name) {
+        return leave(
+                groupId,
+                memberIds(groupId)
+                        .filter(memberId -> memberId.startsWith(name))
+                        .map(memberId -> new LeavingMember(new MemberIdentity(memberId, null), "the fault has ended"))
+                        .toList());
     }
 
     /** {@return whether this member uses the consumer protocol, and so has a member epoch} */

@@ -341,7 +341,7 @@ final class Rebalance {
     }
 
     /** The session timeout of a member is over. */
-    private void expel(ClassicMember member) {
+    void expel(ClassicMember member) {
         journal.expelled(
                 member.clientId(), "no heartbeat for " + member.sessionTimeout().toMillis() + " ms");
         remove(member);

@@ -393,6 +393,14 @@ public final class TransactionShard implements CoordinatorShard {
         }
     }
 
+    /** Aborts a transaction as if its time were over, and returns whether it was open. */
+    public boolean timeOut(String transactionalId) {
+        Optional<Transaction> open =
+                find(transactionalId).filter(present -> present.status() == TransactionStatus.ONGOING);
+        open.ifPresent(this::abortIfTimedOut);
+        return open.isPresent();
+    }
+
     private void abortIfTimedOut(Transaction begun) {
         Transaction present = transactions.get(begun.transactionalId());
         if (present != null

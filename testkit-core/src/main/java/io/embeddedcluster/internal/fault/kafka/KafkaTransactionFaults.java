@@ -1,0 +1,34 @@
+package io.embeddedcluster.internal.fault.kafka;
+
+import io.embeddedcluster.fault.TransactionFaults;
+import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.ActiveFaults;
+
+/** Disturbs the producer of one transactional id. */
+record KafkaTransactionFaults(KafkaEngine engine, ActiveFaults active, String id) implements TransactionFaults {
+
+    private CoordinatorFaults coordinator() {
+        active.require(KafkaCapability.COORDINATOR_FAULTS, "a fault of transactional id " + id);
+        return engine.coordinatorFaults();
+    }
+
+    @Override
+    public void timeOut() {
+        if (!coordinator().timeOut(id)) {
+            throw new IllegalStateException("transactional id " + id
+                    + " has no open transaction (expected: a producer that has sent a record in its transaction)");
+        }
+        engine.record("transaction-time-out", "transactionalId=" + id);
+    }
+
+    @Override
+    public void fence() {
+        if (!coordinator().fence(id)) {
+            throw new IllegalStateException("transactional id " + id
+                    + " has no producer or no coordinator (expected: a producer that has called initTransactions)");
+        }
+        engine.record("producer-fence", "transactionalId=" + id);
+    }
+}

@@ -1,0 +1,7 @@
+package io.embeddedcluster.corpus;
+
+/** Which twin of an application a test runs. */
+enum Variant {
+    WRONG,
+    CORRECT
+}

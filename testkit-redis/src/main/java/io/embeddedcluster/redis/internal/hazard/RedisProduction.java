@@ -1,0 +1,208 @@
+package io.embeddedcluster.redis.internal.hazard;
+
+import static io.embeddedcluster.internal.hazard.Hazard.Trait.LEAVES_NO_TRACE;
+import static io.embeddedcluster.internal.hazard.Hazard.Trait.SPARES_INPUT;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.hazard.Scene;
+import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import io.embeddedcluster.internal.journal.Vocabulary;
+import io.embeddedcluster.redis.internal.command.CommandNames;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.redis.internal.real.InstancePorts;
+import io.embeddedcluster.world.RunningCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The moments of the clients of Redis, and the hazards at these moments. */
+public final class RedisProduction extends Production {
+
+    private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
+    private static final Set<String> RECEIVING = Vocabulary.words(
+            "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX BZPOPMIN BZPOPMAX");
+    private static final Set<String> READING = Vocabulary.words(
+            "GET MGET EXISTS TTL PTTL TYPE STRLEN HGET HMGET HGETALL HEXISTS HLEN LINDEX LLEN LRANGE SCARD SISMEMBER SMEMBERS XLEN XPENDING XRANGE ZCARD ZRANGE ZRANGEBYSCORE ZSCORE");
+
+    /** A master has answered after this time, and the application has gone on. */
+    private static final Duration UNREPLICATED = Duration.ofMillis(100);
+
+    private static final Duration LAG = Duration.ofSeconds(1);
+    private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(30);
+
+    private final ServersEngine engine;
+    private final RunningCluster servers;
+    private final Optional<String> password;
+
+    /** Describes these servers. */
+    public RedisProduction(ServersEngine engine, RunningCluster servers, Optional<String> password) {
+        super("redis.nodes", servers::nodes);
+        this.engine = engine;
+        this.servers = servers;
+        this.password = password;
+    }
+
+    @Override
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        Map<String, String> properties = new LinkedHashMap<>(super.properties(ports));
+        password.ifPresent(known -> properties.put("redis.password", known));
+        return properties;
+    }
+
+    @Override
+    public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        return servers.nodes().size() == 1 && !engine.isCluster()
+                ? Optional.empty()
+                : Optional.of(new InstancePorts(otherPorts(servers.nodes(), ports)));
+    }
+
+    @Override
+    public RequestRole role(String api) {
+        if (SENDING.contains(api)) {
+            return RequestRole.SENDS;
+        }
+        if (RECEIVING.contains(api)) {
+            return RequestRole.RECEIVES;
+        }
+        if (api.equals(EdgeRequest.MESSAGE)) {
+            return RequestRole.CONFIRMS;
+        }
+        if (READING.contains(api)) {
+            return RequestRole.READS;
+        }
+        return api.equals("EXEC") || (CommandNames.all().contains(api) && CommandNames.hasKeys(api))
+                ? RequestRole.WRITES
+                : RequestRole.NONE;
+    }
+
+    @Override
+    public Optional<String> presence(EdgeRequest request) {
+        return Optional.of(request.peer());
+    }
+
+    @Override
+    public void expire(EdgeRequest request) {
+        engine.endLeases(address -> request.peer().endsWith(" " + address));
+    }
+
+    @Override
+    public Optional<Boolean> isDrained() {
+        return engine.isDrained();
+    }
+
+    @Override
+    public List<Hazard> hazards() {
+        Predicate<String> writes = api -> role(api) == RequestRole.WRITES || role(api) == RequestRole.SENDS;
+        List<Hazard> hazards = new ArrayList<>(List.of(
+                loseAnswer(
+                        "lose-answer",
+                        2,
+                        "the answer of {node} was lost with its connection",
+                        writes,
+                        new Verdict.Reset()),
+                loseAnswer(
+                        "close-after",
+                        2,
+                        "{node} closed the connection without an answer",
+                        writes,
+                        new Verdict.Close("a fault")),
+                Hazard.after(
+                                "restart-server",
+                                2,
+                                "{node} was killed and started again, and forgot its scripts",
+                                Hazard.anyOf("EVALSHA", "EVALSHA_RO"))
+                        .decides(new Verdict.Drop())
+                        .does(scene -> {
+                            scene.node().kill();
+                            scene.node().start();
+                        }),
+                Hazard.before("answer-loading", 5, "{node} answered LOADING", writes)
+                        .decides(new Verdict.AnswerWithError("LOADING Redis is loading the dataset in memory"))
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT)));
+        if (engine.hasHistory()) {
+            hazards.add(Hazard.before(
+                            "expire-keys",
+                            3,
+                            "the application stood still until its short-lived keys had expired",
+                            Hazard.anyOf(Hazard.EFFECT))
+                    .does(scene -> {
+                        engine.endLeases(address -> true);
+                        scene.awaitTakeover();
+                    }));
+        }
+        if (engine.topology().masters().size() < servers.nodes().size()) {
+            hazards.add(Hazard.before("lag-replicas", 3, "the replicas of {node} fell one second behind", writes)
+                    .does(this::lagReplicas)
+                    .with(LEAVES_NO_TRACE));
+            if (engine.isCluster() && engine.topology().masters().size() >= 3) {
+                hazards.add(Hazard.before(
+                                "lose-master",
+                                3,
+                                "{node} was cut off from its replicas; it served the request, and died",
+                                writes)
+                        .does(this::loseMaster)
+                        .with(SPARES_INPUT));
+            }
+        }
+        return hazards;
+    }
+
+    /** A client that does not know that it has a lock cannot release it. So the lock expires soon, instead of after its whole lifetime. */
+    private Hazard loseAnswer(String name, int rank, String story, Predicate<String> apis, Verdict verdict) {
+        return Hazard.after(name, rank, story, apis)
+                .decides(verdict)
+                .with(LEAVES_NO_TRACE, SPARES_INPUT)
+                .does(scene -> {
+                    if (scene.request().api().matches("SET|EVAL|EVALSHA")) {
+                        scene.awaitOthers();
+                        expire(scene.request());
+                    }
+                });
+    }
+
+    private Set<ClusterNode> replicas(Scene scene) {
+        return engine.topology().replicasOf(scene.node().address()).stream()
+                .map(number -> servers.nodes().get(number - 1))
+                .collect(Collectors.toSet());
+    }
+
+    private void lagReplicas(Scene scene) {
+        List<Fault> lags = replicas(scene).stream()
+                .map(replica -> servers.faults().link(scene.node(), replica).latency(LAG))
+                .toList();
+        scene.release();
+        scene.sleep(LAG);
+        lags.forEach(Fault::close);
+    }
+
+    /** The replicas first get all earlier writes, so the fault loses only the writes from this moment on. */
+    private void loseMaster(Scene scene) {
+        ClusterNode master = scene.node();
+        scene.await(FAILOVER_LIMIT, engine.topology()::isFullyReplicated);
+        Set<ClusterNode> replicas = replicas(scene);
+        if (replicas.isEmpty()) {
+            return;
+        }
+        List<Fault> losses = replicas.stream()
+                .map(replica -> servers.faults().link(master, replica).blackHole())
+                .toList();
+        scene.release();
+        scene.sleep(UNREPLICATED);
+        master.kill();
+        losses.forEach(Fault::close);
+        scene.await(FAILOVER_LIMIT, engine.topology()::servesAllSlots);
+        master.start();
+    }
+}

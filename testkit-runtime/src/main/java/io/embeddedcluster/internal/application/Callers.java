@@ -1,0 +1,87 @@
+package io.embeddedcluster.internal.application;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestRule;
+import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.hazard.Production;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Knows which start of an instance is behind each connection, and what the servers keep for it. Threading: any thread. */
+final class Callers implements AutoCloseable {
+
+    /** An instance that opens more connections than this can leave its oldest sessions to the timeouts of the servers. */
+    private static final int MOST_PRESENCES = 10_000;
+
+    private record Presence(Life life, Production production, EdgeRequest request) {}
+
+    private final Map<String, Life> byConnection = new ConcurrentHashMap<>();
+    private final Map<String, Presence> presences = new LinkedHashMap<>();
+    private final Map<ClusterParts, Runnable> watched = new ConcurrentHashMap<>();
+
+    /** {@return a function that forgets the connection} */
+    Runnable add(String node, String peer, Life life) {
+        byConnection.put(node + " " + peer, life);
+        return () -> byConnection.remove(node + " " + peer, life);
+    }
+
+    Optional<Life> behind(String node, String peer) {
+        return Optional.ofNullable(byConnection.get(node + " " + peer));
+    }
+
+    /** Reads the requests to a cluster from now on. */
+    void watch(ClusterParts member) {
+        if (member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)) {
+            Production production = member.production();
+            watched.computeIfAbsent(
+                    member,
+                    first -> member.engine().edges().install("the sessions of instances", node -> new RequestRule() {
+                        @Override
+                        public RequestVerdict onRequest(EdgeRequest request) {
+                            behind(node, request.peer())
+                                    .ifPresent(life -> production
+                                            .presence(request)
+                                            .ifPresent(name -> note(name, new Presence(life, production, request))));
+                            return RequestVerdict.PASS;
+                        }
+                    }));
+        }
+    }
+
+    /** Another instance can take a presence over, such as a transactional id. */
+    private synchronized void note(String name, Presence presence) {
+        presences.remove(name);
+        presences.put(name, presence);
+        if (presences.size() > MOST_PRESENCES) {
+            presences.remove(presences.keySet().iterator().next());
+        }
+    }
+
+    private synchronized List<Presence> take(Life life) {
+        List<Presence> own = presences.values().stream()
+                .filter(presence -> presence.life() == life)
+                .toList();
+        presences.values().removeIf(presence -> presence.life() == life);
+        return own;
+    }
+
+    /** Lets all that the servers keep for one start of an instance expire at once. */
+    void expire(Life life) {
+        take(life).forEach(presence -> presence.production().expire(presence.request()));
+    }
+
+    /** Forgets the connections of a start that has ended. */
+    void forget(Life life) {
+        byConnection.values().removeIf(other -> other == life);
+    }
+
+    @Override
+    public void close() {
+        watched.values().forEach(Runnable::run);
+    }
+}

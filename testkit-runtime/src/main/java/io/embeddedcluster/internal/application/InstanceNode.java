@@ -1,0 +1,120 @@
+package io.embeddedcluster.internal.application;
+
+import io.embeddedcluster.internal.engine.live.ForwardingHandler;
+import io.embeddedcluster.internal.engine.live.JoinedStreams;
+import io.embeddedcluster.internal.engine.live.NodeProgram;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the connections of one start of an instance on to the nodes, and replaces the addresses in their responses. So the clients of the instance
+ * never learn another way. The clients of an earlier start still know its ports, and get a reset there.
+ */
+record InstanceNode(Host host, Life life, Callers callers) implements NodeProgram {
+
+    @Override
+    public void start() {
+        host.network().listen(this::accept);
+    }
+
+    @Override
+    public void shutdown(Runnable done) {
+        done.run();
+    }
+
+    private StreamHandler accept(Stream client) {
+        Optional<Door> way = life.doors().stream()
+                .filter(door -> client.localAddress().endsWith(":" + door.port()))
+                .findFirst();
+        if (way.isEmpty()) {
+            client.reset();
+            return new Refused();
+        }
+        return new Connection(client, way.get()).join();
+    }
+
+    private record Refused() implements StreamHandler {
+        @Override
+        public void onBytes(ByteBuffer bytes) {}
+
+        @Override
+        public void onClosed(String reason) {}
+    }
+
+    private final class Connection {
+        private final Stream client;
+        private final Door door;
+        private final Optional<Translator> translator;
+        private @Nullable Stream server;
+        private Runnable forgetting = () -> {};
+
+        Connection(Stream client, Door door) {
+            this.client = client;
+            this.door = door;
+            this.translator = door.member().production().translator(door.node().name(), life.ports());
+        }
+
+        StreamHandler join() {
+            String address = door.node().address();
+            int colon = address.lastIndexOf(':');
+            return new End(
+                    JoinedStreams.join(client, far -> {
+                        Stream opened = host.network()
+                                .connect(
+                                        address.substring(0, colon),
+                                        Integer.parseInt(address.substring(colon + 1)),
+                                        new End(far, translator.map(known -> known::fromUpstream)));
+                        server = opened;
+                        return opened;
+                    }),
+                    translator.map(known -> known::fromClient));
+        }
+
+        private final class End extends ForwardingHandler {
+            private final Optional<Function<ByteBuffer, List<ByteBuffer>>> translation;
+
+            End(StreamHandler next, Optional<Function<ByteBuffer, List<ByteBuffer>>> translation) {
+                super(next);
+                this.translation = translation;
+            }
+
+            @Override
+            public void onOpen() {
+                forgetting = callers.add(
+                        door.node().name(),
+                        "client " + Objects.requireNonNull(server).localAddress(),
+                        life);
+                super.onOpen();
+            }
+
+            @Override
+            public void onBytes(ByteBuffer bytes) {
+                List<ByteBuffer> pieces;
+                try {
+                    pieces = translation.map(known -> known.apply(bytes)).orElse(List.of(bytes));
+                } catch (RuntimeException malformed) {
+                    host.journal()
+                            .record("connection-reset", "peer=" + door.node().name() + " reason=" + malformed);
+                    client.reset();
+                    onFailed("the data is malformed");
+                    return;
+                }
+                pieces.forEach(super::onBytes);
+            }
+
+            @Override
+            protected void whenEnded(Runnable passing) {
+                forgetting.run();
+                passing.run();
+            }
+        }
+    }
+}

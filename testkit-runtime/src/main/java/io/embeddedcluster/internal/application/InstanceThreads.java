@@ -1,0 +1,76 @@
+package io.embeddedcluster.internal.application;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The threads of one start of an instance. A thread joins the group of the thread that creates it. Threading: any thread. */
+final class InstanceThreads extends ThreadGroup {
+
+    /** The JVM can keep a group for ever, so this field must not keep the world after the end of the instance. */
+    private volatile @Nullable BiConsumer<Thread, Throwable> whenDied;
+
+    InstanceThreads(String instance, BiConsumer<Thread, Throwable> whenDied) {
+        super(instance);
+        this.whenDied = whenDied;
+    }
+
+    /** Runs a task on a new thread of this group. */
+    <T> CompletableFuture<T> run(String what, Callable<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread thread = new Thread(
+                this,
+                () -> {
+                    try {
+                        result.complete(task.call());
+                    } catch (Throwable problem) {
+                        result.completeExceptionally(problem);
+                    }
+                },
+                getName() + "-" + what);
+        thread.setDaemon(true);
+        thread.start();
+        return result;
+    }
+
+    /** From now on, the death of a thread is no failure, because the instance ends. */
+    void ignoreDeaths() {
+        whenDied = null;
+    }
+
+    /** A shared thread of this group can run a task of a dead instance. */
+    @Override
+    public void uncaughtException(Thread thread, Throwable problem) {
+        Optional.ofNullable(whenDied)
+                .filter(report -> !(problem instanceof Gate.InstanceKilledError) && !hasSuccessor(thread))
+                .ifPresent(report -> report.accept(thread, problem));
+    }
+
+    /** Thread pools and Kafka Streams start a new thread before they let a thread die. The names of both threads differ only in a number. */
+    private boolean hasSuccessor(Thread dying) {
+        String kind = dying.getName().replaceAll("\\d+$", "");
+        return !kind.equals("Thread-")
+                && threads()
+                        .anyMatch(
+                                other -> !other.equals(dying) && other.getName().matches(Pattern.quote(kind) + "\\d+"));
+    }
+
+    private Stream<Thread> threads() {
+        Thread[] threads = new Thread[2 * activeCount() + 1];
+        return Arrays.stream(threads, 0, enumerate(threads));
+    }
+
+    /** Interrupts the threads, except those of shared pools that the instance happened to start. */
+    void interruptOwn() {
+        threads()
+                .filter(thread -> !(thread instanceof ForkJoinWorkerThread)
+                        && !thread.getName().startsWith("embedded-cluster"))
+                .forEach(Thread::interrupt);
+    }
+}

@@ -1,0 +1,109 @@
+package io.embeddedcluster.internal.application;
+
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.world.Instance;
+import io.embeddedcluster.world.InstanceFactory;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** One start of an instance, until its threads have ended. Threading: any thread but an event loop; the accessors on any thread. */
+final class Life {
+
+    private static final Duration BETWEEN_INTERRUPTS = Duration.ofMillis(20);
+
+    /** How long the threads of an instance may ignore interrupts. */
+    static final Duration FORCE_LIMIT = Duration.ofSeconds(10);
+
+    private final List<Door> doors;
+    private final Map<String, Integer> ports = new LinkedHashMap<>();
+    private final Map<String, String> properties = new LinkedHashMap<>();
+    private final Gate gate;
+    private final InstanceThreads threads;
+    private final Instance handle;
+    private final CompletableFuture<AutoCloseable> started = new CompletableFuture<>();
+    private @Nullable CompletableFuture<?> closed;
+
+    Life(String instance, List<Door> doors, BiConsumer<Thread, Throwable> whenDied, Function<Life, Instance> handleOf) {
+        this.doors = doors;
+        this.gate = new Gate(instance);
+        this.threads = new InstanceThreads(instance, whenDied);
+        doors.forEach(door -> ports.put(door.node().name(), door.port()));
+        doors.stream()
+                .map(Door::member)
+                .distinct()
+                .forEach(member -> properties.putAll(member.production().properties(ports)));
+        this.handle = handleOf.apply(this);
+    }
+
+    List<Door> doors() {
+        return doors;
+    }
+
+    /** {@return the port of each door, by the name of its node} */
+    Map<String, Integer> ports() {
+        return ports;
+    }
+
+    Map<String, String> properties() {
+        return properties;
+    }
+
+    Gate gate() {
+        return gate;
+    }
+
+    /** {@return the instance as its factory sees it} */
+    Instance handle() {
+        return handle;
+    }
+
+    /** {@return the result of the factory} */
+    CompletableFuture<AutoCloseable> begin(InstanceFactory factory) {
+        CompletableFuture<?> unusedResult = threads.run(
+                        "start", () -> Objects.requireNonNull(factory.start(handle), "the result of the factory"))
+                .whenComplete((made, problem) -> {
+                    if (problem == null) {
+                        started.complete(made);
+                    } else {
+                        started.completeExceptionally(problem);
+                    }
+                });
+        return started;
+    }
+
+    /** Begins to close the application, unless this has begun already. The result is done when {@code close()} has returned. */
+    synchronized CompletableFuture<?> close() {
+        threads.ignoreDeaths();
+        if (closed == null) {
+            closed = started.exceptionally(notStarted -> () -> {})
+                    .thenCompose(application -> threads.run("close", () -> {
+                        application.close();
+                        return true;
+                    }));
+        }
+        return closed;
+    }
+
+    /** Stops all effects at once. */
+    void die() {
+        threads.ignoreDeaths();
+        gate.set(Gate.State.DEAD);
+    }
+
+    /** Closes the application, and interrupts its threads meanwhile. Returns whether {@code close()} has returned in time. */
+    boolean force() {
+        CompletableFuture<?> closing = close();
+        return Polling.await(threads.getName() + " has ended", FORCE_LIMIT, () -> {
+            boolean isDone = Polling.await(threads.getName() + " has ended", BETWEEN_INTERRUPTS, closing::isDone);
+            threads.interruptOwn();
+            return isDone;
+        });
+    }
+}

@@ -1,0 +1,79 @@
+package io.embeddedcluster.internal.hazard;
+
+import io.embeddedcluster.internal.edge.Verdict;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * One thing that production can do at a moment. Without a verdict, the request, response or effect waits until the action releases it or ends.
+ *
+ * @param name as users type it
+ * @param rank an exploration tries low ranks first; 1 to 9
+ * @param story what has happened, in the past tense; {@code {node}} and {@code {instance}} stand for names
+ * @param apis the requests at which it can happen, or {@link #EFFECT}
+ * @param verdict must suit the side
+ * @param action runs on a thread of its own, and undoes all that it has done before it ends
+ */
+public record Hazard(
+        String name,
+        Side side,
+        int rank,
+        String story,
+        Predicate<String> apis,
+        Optional<Verdict> verdict,
+        Optional<Consumer<Scene>> action,
+        Set<Trait> traits) {
+
+    /** Stands for the name of the request if the moment is an effect of the application. */
+    public static final String EFFECT = "EFFECT";
+
+    /** When the fault comes. */
+    public enum Side {
+        /** The server has not seen the request yet, or the effect has not happened yet. */
+        BEFORE,
+        /** The server has served the request and not answered yet, or the effect has just happened. */
+        AFTER
+    }
+
+    /** What an exploration must know about a hazard. */
+    public enum Trait {
+        /** The moment must belong to an instance of an application. */
+        NEEDS_INSTANCE,
+        /** Even a correct sender can lose or double a message. So the hazard spares the messages with which a test begins. */
+        SPARES_INPUT,
+        /** Servers, members and sessions stay as they are, so nothing has to recover. */
+        LEAVES_NO_TRACE
+    }
+
+    /** {@return a hazard before a request or an effect, which does nothing yet} */
+    public static Hazard before(String name, int rank, String story, Predicate<String> apis) {
+        return new Hazard(name, Side.BEFORE, rank, story, apis, Optional.empty(), Optional.empty(), Set.of());
+    }
+
+    /** {@return a hazard after a request or an effect, which does nothing yet} */
+    public static Hazard after(String name, int rank, String story, Predicate<String> apis) {
+        return new Hazard(name, Side.AFTER, rank, story, apis, Optional.empty(), Optional.empty(), Set.of());
+    }
+
+    /** {@return a test for these names of requests} */
+    public static Predicate<String> anyOf(String... apis) {
+        return Set.of(apis)::contains;
+    }
+
+    /** {@return this hazard with a verdict} */
+    public Hazard decides(Verdict decision) {
+        return new Hazard(name, side, rank, story, apis, Optional.of(decision), action, traits);
+    }
+
+    /** {@return this hazard with an action} */
+    public Hazard does(Consumer<Scene> steps) {
+        return new Hazard(name, side, rank, story, apis, verdict, Optional.of(steps), traits);
+    }
+
+    /** {@return this hazard with these traits} */
+    public Hazard with(Trait... all) {
+        return new Hazard(name, side, rank, story, apis, verdict, action, Set.of(all));
+    }
+}

@@ -1,0 +1,37 @@
+package io.embeddedcluster.internal.junit;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Lets each run of a test template begin in a known state: with a new test instance, new clients and new clusters.
+ *
+ * @param declarations of the clusters of the test; not empty
+ */
+public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionContext template) {
+
+    /** {@return why runs would not begin in a known state, or would not follow one another} */
+    public Optional<String> obstacle() {
+        if (template.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS))) {
+            return Optional.of("all runs use the same test instance (expected: Lifecycle.PER_METHOD)");
+        }
+        if (declarations.stream().anyMatch(ClusterDeclaration::isHeldBeyondTest)) {
+            return Optional.of("a static field or a @BeforeAll method has the cluster, so a rerun cannot get a new one"
+                    + " (expected: only the test and its instance receive the cluster)");
+        }
+        if (template.getExecutionMode() == ExecutionMode.CONCURRENT
+                && template.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
+                        .orElse(false)) {
+            return Optional.of("JUnit executes the runs in parallel (expected: @Execution(SAME_THREAD) on the method)");
+        }
+        return Optional.empty();
+    }
+
+    /** Closes the clusters of the last run, if an owner other than JUnit keeps them. The next run gets clusters with this seed. */
+    public void replaceClustersOfOwner(long seed) {
+        declarations.get(0).otherOwner().ifPresent(owner -> owner.replace(template, seed));
+    }
+}

@@ -1,0 +1,207 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Counts the moments of one run without faults. Threading: any thread. */
+public final class Census implements Moments.Listener, AutoCloseable {
+
+    /** Further names are left out. Their occurrences still count for the names without a subject. */
+    private static final int MOST_NAMES = 2_000;
+
+    /** If one kind of request of one client has more subjects, all of them are one moment. */
+    private static final int MOST_SUBJECTS = 6;
+
+    /**
+     * One moment that two runs had.
+     *
+     * @param counts how often each side came, at least
+     * @param hazards what can happen at the moment
+     */
+    public record Moment(String name, RequestRole role, Map<Hazard.Side, Integer> counts, List<Hazard> hazards) {}
+
+    private static final class Tally {
+        private final Occurrence first;
+        private final Map<Hazard.Side, Integer> counts = new EnumMap<>(Hazard.Side.class);
+
+        Tally(Occurrence first) {
+            this.first = first;
+        }
+    }
+
+    private final Moments moments;
+    private final Map<String, Tally> bySubject = new LinkedHashMap<>();
+    private final Map<String, Tally> wide = new LinkedHashMap<>();
+    private final Map<String, Tally> widest = new LinkedHashMap<>();
+    private final Map<String, List<Hazard>> hazards = new HashMap<>();
+    private final Set<String> sentFirst = new HashSet<>();
+    private final Set<String> received = new LinkedHashSet<>();
+    private final Set<String> lists = new LinkedHashSet<>();
+    private Runnable removal = () -> {};
+
+    private Census(Moments moments) {
+        this.moments = moments;
+    }
+
+    /** Begins to count. */
+    public static Census begin(Moments moments) {
+        Census census = new Census(moments);
+        census.removal = moments.listen(census);
+        return census;
+    }
+
+    @Override
+    public synchronized Optional<Verdict> at(Occurrence occurrence) {
+        occurrence.subjects().stream()
+                .map(occurrence::name)
+                .distinct()
+                .forEach(name -> count(bySubject, name, occurrence));
+        count(wide, occurrence.wideName(), occurrence);
+        count(widest, occurrence.widestName(), occurrence);
+        if (occurrence.isEffect()) {
+            note(lists, occurrence);
+        } else if (occurrence.role() == RequestRole.RECEIVES) {
+            note(received, occurrence);
+        } else if (occurrence.role() == RequestRole.SENDS && received.isEmpty()) {
+            note(sentFirst, occurrence);
+        }
+        return Optional.empty();
+    }
+
+    private static void note(Set<String> names, Occurrence occurrence) {
+        occurrence.subjects().stream()
+                .limit(Math.max(0, MOST_NAMES - names.size()))
+                .forEach(subject -> names.add(subject.name()));
+    }
+
+    private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence) {
+        if (tallies.size() < MOST_NAMES || tallies.containsKey(name)) {
+            tallies.computeIfAbsent(name, first -> new Tally(occurrence))
+                    .counts
+                    .merge(occurrence.side(), 1, Integer::sum);
+        }
+    }
+
+    /** Stops counting, and asks the clusters for their hazards while they still run. */
+    @Override
+    public void close() {
+        removal.run();
+        List<Hazard> ofEffects = Hazards.ofEffects(moments.members());
+        Map<ClusterParts, List<Hazard>> ofRequests =
+                moments.members().stream().collect(Collectors.toMap(member -> member, Hazards::ofRequests));
+        synchronized (this) {
+            Stream.of(bySubject, wide, widest)
+                    .forEach(tallies -> tallies.forEach((name, tally) -> hazards.put(
+                            name,
+                            suitable(
+                                    tally,
+                                    tally.first.isEffect()
+                                            ? ofEffects
+                                            : ofRequests.getOrDefault(tally.first.member(), List.of())))));
+        }
+    }
+
+    private List<Hazard> suitable(Tally tally, List<Hazard> all) {
+        Map<String, Hazard> byName = new LinkedHashMap<>();
+        all.stream()
+                .filter(hazard -> hazard.apis().test(tally.first.request().api()))
+                .forEach(hazard -> byName.putIfAbsent(hazard.name(), hazard));
+        return byName.values().stream()
+                .filter(hazard ->
+                        (tally.first.instance().isPresent() || !hazard.traits().contains(Hazard.Trait.NEEDS_INSTANCE))
+                                && !(isInput(tally.first) && hazard.traits().contains(Hazard.Trait.SPARES_INPUT)))
+                .toList();
+    }
+
+    /** {@return whether the test itself seems to send the message: somebody receives such messages, but nobody had received anything before} */
+    private boolean isInput(Occurrence occurrence) {
+        return occurrence.instance().isEmpty()
+                && occurrence.role() == RequestRole.SENDS
+                && occurrence.subjects().stream()
+                        .anyMatch(subject -> sentFirst.contains(subject.name()) && received.contains(subject.name()));
+    }
+
+    /** {@return the topics and queues from which a client has received messages} */
+    public synchronized List<String> sources() {
+        return List.copyOf(received);
+    }
+
+    /** {@return the lists that have got an effect} */
+    public synchronized List<String> lists() {
+        return List.copyOf(lists);
+    }
+
+    /**
+     * Returns the moments of this run under the most exact names that another run has too. If the test has instances, the other clients belong to the
+     * test, and have no moments.
+     */
+    public synchronized List<Moment> sharedWith(Census other) {
+        boolean hasInstances =
+                wide.values().stream().anyMatch(tally -> tally.first.instance().isPresent());
+        Set<String> verifiers = hasInstances ? Set.of() : verifiers();
+        Map<String, Moment> shared = new LinkedHashMap<>();
+        wide.forEach((name, tally) -> {
+            if (tally.first.instance().isPresent() == hasInstances
+                    && !verifiers.contains(tally.first.request().clientId())) {
+                List<String> exact = bySubject.keySet().stream()
+                        .filter(each -> Objects.requireNonNull(bySubject.get(each))
+                                .first
+                                .wideName()
+                                .equals(name))
+                        .toList();
+                if (!exact.isEmpty()
+                        && exact.size() <= MOST_SUBJECTS
+                        && other.bySubject.keySet().containsAll(exact)) {
+                    exact.forEach(each -> add(shared, each, bySubject, other.bySubject));
+                } else if (other.wide.containsKey(name)) {
+                    add(shared, name, wide, other.wide);
+                } else {
+                    add(shared, tally.first.widestName(), widest, other.widest);
+                }
+            }
+        });
+        return List.copyOf(shared.values());
+    }
+
+    /** {@return the ids of the clients with which the test seems to read the output of the application: they receive only what is no input} */
+    private Set<String> verifiers() {
+        Map<Boolean, Set<String>> byInput = bySubject.values().stream()
+                .map(tally -> tally.first)
+                .filter(first -> first.role() == RequestRole.RECEIVES
+                        && !first.request().clientId().isEmpty())
+                .collect(Collectors.partitioningBy(
+                        first -> first.subjects().stream().anyMatch(subject -> sentFirst.contains(subject.name())),
+                        Collectors.mapping(first -> first.request().clientId(), Collectors.toSet())));
+        Set<String> ofInput = byInput.getOrDefault(true, Set.of());
+        return ofInput.isEmpty()
+                ? Set.of()
+                : byInput.getOrDefault(false, Set.of()).stream()
+                        .filter(client -> !ofInput.contains(client))
+                        .collect(Collectors.toSet());
+    }
+
+    private void add(Map<String, Moment> shared, String name, Map<String, Tally> own, Map<String, Tally> others) {
+        Tally tally = own.get(name);
+        if (tally != null) {
+            Map<Hazard.Side, Integer> counts = new EnumMap<>(tally.counts);
+            Optional.ofNullable(others.get(name))
+                    .ifPresent(other -> counts.replaceAll(
+                            (side, count) -> Math.min(count, other.counts.getOrDefault(side, count))));
+            shared.put(name, new Moment(name, tally.first.role(), counts, hazards.getOrDefault(name, List.of())));
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.MomentFaults;
+import java.time.Duration;
+
+/** Lets a test inject a hazard at a moment. */
+public record MomentInjector(Moments moments, String moment, int call) implements MomentFaults {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** Checks the values. */
+    public MomentInjector {
+        if (!moment.matches("[A-Z][A-Z0-9_.-]*( .+)?")) {
+            throw new IllegalArgumentException(
+                    "moment: \"" + moment + "\" (expected: a name such as PRODUCE of topic orders by shipper)");
+        }
+        if (call < 1) {
+            throw new IllegalArgumentException("onCall: " + call + " (expected: at least 1)");
+        }
+    }
+
+    @Override
+    public MomentFaults onCall(int number) {
+        return new MomentInjector(moments, moment, number);
+    }
+
+    @Override
+    public Fault inject(String fault) {
+        Ambush ambush = new Ambush(moments, new Ambush.Aim(moment, call, fault), PATIENCE);
+        if (!ambush.knownHazards().contains(fault)) {
+            throw new IllegalArgumentException("fault: " + fault
+                    + " (expected: one that these servers and their engines have: " + ambush.knownHazards() + ")");
+        }
+        return ambush.arm();
+    }
+}

@@ -1,0 +1,223 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.edge.AnswerVerdict;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestRule;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.effect.EffectWatcher;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.world.Instance;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Shows listeners each occurrence of a moment in one world, and knows when the application has last made progress. It costs nothing until the first
+ * listener comes.
+ *
+ * <p>Threading: any thread but an event loop.
+ */
+public final class Moments implements AutoCloseable {
+
+    /** Threading: event loops, and the threads of the application. */
+    interface Listener {
+        /** {@return what happens to the request or response; for an effect, the listener itself lets the thread wait} */
+        Optional<Verdict> at(Occurrence occurrence);
+
+        /** As {@link EffectWatcher#judge}. */
+        default List<Finding> judge(Supplier<List<Finding>> check) {
+            return check.get();
+        }
+    }
+
+    private final Supplier<List<ClusterParts>> members;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final List<ApplicationEngine> applications = new CopyOnWriteArrayList<>();
+    private final Map<ClusterParts, Runnable> watched = new LinkedHashMap<>();
+    private final AtomicLong longestGapNanos = new AtomicLong();
+    private final AtomicLong progressCount = new AtomicLong();
+    private volatile long progressNanos = System.nanoTime();
+    private volatile boolean hasEffects;
+    private Optional<Runnable> effectWatch = Optional.empty();
+
+    /** @param members of the world; the first member keeps the effects */
+    public Moments(Supplier<List<ClusterParts>> members) {
+        this.members = members;
+    }
+
+    List<ClusterParts> members() {
+        return members.get();
+    }
+
+    /** {@return the applications of the world; empty before the first listener} */
+    public List<ApplicationEngine> applications() {
+        return applications;
+    }
+
+    /** {@return a function that removes the listener} */
+    synchronized Runnable listen(Listener listener) {
+        listeners.add(listener);
+        if (effectWatch.isEmpty()) {
+            ClusterParts first = members().get(0);
+            progressNanos = System.nanoTime();
+            effectWatch = Optional.of(first.engine().effects().watch(new OfEffects(first)));
+        }
+        membersChanged();
+        return () -> listeners.remove(listener);
+    }
+
+    /** Watches the links and applications that the world has got since the last call. */
+    public synchronized void membersChanged() {
+        if (effectWatch.isPresent()) {
+            members().forEach(member -> watched.computeIfAbsent(member, this::watch));
+        }
+    }
+
+    private Runnable watch(ClusterParts member) {
+        if (member.engine() instanceof ApplicationEngine application) {
+            applications.add(application);
+        }
+        return member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)
+                ? member.engine().edges().install("moments", node -> new Requests(member, member.production(), node))
+                : () -> {};
+    }
+
+    /** {@return the time since the last effect; in a test without effects, since the last request that has moved data} */
+    public Duration sinceProgress() {
+        return Duration.ofNanos(System.nanoTime() - progressNanos);
+    }
+
+    /** {@return the longest time without progress so far} */
+    public Duration longestGap() {
+        return Duration.ofNanos(Math.max(longestGapNanos.get(), sinceProgress().toNanos()));
+    }
+
+    /** {@return whether the servers will never deliver another message of the present ones} */
+    public boolean isDrained() {
+        List<Boolean> answers = members().stream()
+                .flatMap(member -> member.production().isDrained().stream())
+                .toList();
+        return !answers.isEmpty() && !answers.contains(false);
+    }
+
+    /** {@return how often the application has made progress} */
+    public long progressCount() {
+        return progressCount.get();
+    }
+
+    private void progress() {
+        progressCount.incrementAndGet();
+        longestGapNanos.accumulateAndGet(sinceProgress().toNanos(), Math::max);
+        progressNanos = System.nanoTime();
+    }
+
+    /** Each listener sees each occurrence, so that all of them count alike. */
+    private Optional<Verdict> show(Occurrence occurrence) {
+        return listeners.stream().map(listener -> listener.at(occurrence)).toList().stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    @Override
+    public synchronized void close() {
+        watched.values().forEach(Runnable::run);
+        effectWatch.ifPresent(Runnable::run);
+    }
+
+    private final class Requests implements RequestRule {
+        private final ClusterParts member;
+        private final Production production;
+        private final String node;
+
+        Requests(ClusterParts member, Production production, String node) {
+            this.member = member;
+            this.production = production;
+            this.node = node;
+        }
+
+        @Override
+        public RequestVerdict onRequest(EdgeRequest request) {
+            return ask(request, Hazard.Side.BEFORE)
+                    .map(RequestVerdict.class::cast)
+                    .orElse(RequestVerdict.PASS);
+        }
+
+        @Override
+        public AnswerVerdict onAnswer(EdgeRequest request) {
+            return ask(request, Hazard.Side.AFTER)
+                    .map(AnswerVerdict.class::cast)
+                    .orElse(AnswerVerdict.PASS);
+        }
+
+        private Optional<Verdict> ask(EdgeRequest request, Hazard.Side side) {
+            RequestRole role = production.role(request.api());
+            if (request.isFromNode()
+                    || request.isInVain()
+                    || role == RequestRole.NONE
+                    || (role == RequestRole.RECEIVES && side == Hazard.Side.BEFORE)) {
+                return Optional.empty();
+            }
+            if (!hasEffects && side == Hazard.Side.AFTER && role != RequestRole.CONFIRMS && role != RequestRole.READS) {
+                progress();
+            }
+            return show(new Occurrence(
+                    member,
+                    node,
+                    request,
+                    role,
+                    side,
+                    applications.stream()
+                            .flatMap(application -> application.behind(node, request.peer()).stream())
+                            .findFirst()));
+        }
+    }
+
+    private final class OfEffects implements EffectWatcher {
+        private final ClusterParts first;
+
+        OfEffects(ClusterParts first) {
+            this.first = first;
+        }
+
+        @Override
+        public void at(String list, Optional<Instance> instance, Hazard.Side side) {
+            if (side == Hazard.Side.AFTER) {
+                hasEffects = true;
+                progress();
+            }
+            show(new Occurrence(
+                    first,
+                    "",
+                    new EdgeRequest(
+                            Hazard.EFFECT, "", "", 0, new TreeSet<>(Set.of(new RequestSubject("list", list))), false),
+                    RequestRole.WRITES,
+                    side,
+                    instance));
+        }
+
+        @Override
+        public List<Finding> judge(Supplier<List<Finding>> check) {
+            Supplier<List<Finding>> judged = check;
+            for (Listener listener : listeners) {
+                Supplier<List<Finding>> inner = judged;
+                judged = () -> listener.judge(inner);
+            }
+            return judged.get();
+        }
+    }
+}

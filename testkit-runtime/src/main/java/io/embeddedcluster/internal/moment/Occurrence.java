@@ -1,0 +1,92 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.world.Instance;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * One request, response, message or effect, on one side of its moment.
+ *
+ * @param member the cluster or link of the node; for an effect, the first cluster
+ * @param node empty for an effect
+ * @param request for an effect, its subject is the list
+ */
+record Occurrence(
+        ClusterParts member,
+        String node,
+        EdgeRequest request,
+        RequestRole role,
+        Hazard.Side side,
+        Optional<Instance> instance) {
+
+    /** The parts of a name that differ between two runs: UUIDs, long hexadecimal numbers, and decimal numbers. */
+    private static final Pattern GENERATED = Pattern.compile(
+            "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?=\\p{XDigit}*\\d)\\p{XDigit}{8,}|\\d+");
+
+    private static final int MOST_SUBJECTS = 8;
+    private static final int MOST_NAME_CHARS = 80;
+
+    boolean isEffect() {
+        return request.api().equals(Hazard.EFFECT);
+    }
+
+    /** {@return the subjects that give the moment its name} */
+    List<RequestSubject> subjects() {
+        return request.subjects().stream()
+                .filter(subject ->
+                        subject.kind().equals(request.subjects().first().kind()))
+                .limit(MOST_SUBJECTS)
+                .toList();
+    }
+
+    /** {@return the name of the moment with one subject} */
+    String name(RequestSubject subject) {
+        return request.api()
+                + (isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + general(subject.name()))
+                + actor();
+    }
+
+    /** {@return the name of the moment with any subject} */
+    String wideName() {
+        return request.api() + actor();
+    }
+
+    /** {@return the name of the moment with any subject and any client id} */
+    String widestName() {
+        return instance.isPresent() ? wideName() : request.api();
+    }
+
+    boolean isOf(String moment) {
+        return moment.startsWith(request.api())
+                && (moment.equals(widestName())
+                        || moment.equals(wideName())
+                        || subjects().stream().map(this::name).anyMatch(moment::equals));
+    }
+
+    /** Each run can give the work to another instance, so the name has only the application. */
+    private String actor() {
+        return instance.map(known -> " by " + known.application().name())
+                .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + general(request.clientId()));
+    }
+
+    private static String general(String name) {
+        String text = GENERATED.matcher(name).replaceAll("#").replaceAll("[\\p{Cntrl}\"\\\\]", "?");
+        return text.substring(0, Math.min(text.length(), MOST_NAME_CHARS));
+    }
+
+    /** {@return this occurrence in words, as in {@code OFFSET_COMMIT of group shipping by shipper-1 (call 2)}} */
+    String describe(long number) {
+        String about = subjects().stream()
+                .map(subject -> isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + subject.name())
+                .findFirst()
+                .orElse("");
+        String who = instance.map(Instance::name).orElse(request.clientId());
+        return request.api() + about + (who.isEmpty() ? "" : " by " + who) + " (call " + number + ")";
+    }
+}

@@ -1,0 +1,14 @@
+package io.embeddedcluster.world;
+
+/** Starts one instance of an application. The world calls the factory again for each restart, on a thread of the instance. */
+@FunctionalInterface
+public interface InstanceFactory {
+
+    /**
+     * Starts the instance, and returns at once. The instance does its work on threads that it starts itself.
+     *
+     * @param instance has the addresses for this start; the clients of the instance must use no other addresses
+     * @return ends the instance in order
+     */
+    AutoCloseable start(Instance instance) throws Exception;
+}

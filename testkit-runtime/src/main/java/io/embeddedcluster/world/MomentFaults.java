@@ -1,0 +1,27 @@
+package io.embeddedcluster.world;
+
+import io.embeddedcluster.fault.Fault;
+
+/**
+ * Injects one fault at one moment of the application's work. An exploration prints such calls, so that a plain test can repeat its find.
+ *
+ * <p>Only the testkit implements this interface. Immutable. Threading: any thread.
+ */
+public interface MomentFaults {
+
+    /**
+     * Selects at which occurrence of the moment the fault comes.
+     *
+     * @param number from 1, which is the default
+     */
+    MomentFaults onCall(int number);
+
+    /**
+     * Waits for the moment, injects the fault, and undoes the fault again. From then on, a check of effects first waits for the recovery, and gives a
+     * missing effect some seconds to come.
+     *
+     * @param fault a name such as {@code kill-instance-after}
+     * @throws IllegalArgumentException if no system of the world has such a fault; the message lists the names
+     */
+    Fault inject(String fault);
+}

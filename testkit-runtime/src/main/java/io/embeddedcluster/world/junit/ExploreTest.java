@@ -1,0 +1,36 @@
+package io.embeddedcluster.world.junit;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Looks for the bugs of an application. Use it instead of {@code @Test}, in a test with a cluster of any system.
+ *
+ * <p>The test first runs without faults, and the testkit lists its <em>moments</em>: the requests of the application, the messages to it, and its
+ * effects. Each further run has new clusters, and meets one thing that production can do at one moment. A run fails the test only if its failure
+ * comes again. JUnit reports the other failed runs as aborted. At the end, the testkit prints what it has tried.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@TestTemplate
+@Execution(ExecutionMode.SAME_THREAD)
+@ExtendWith(ExploreRuns.class)
+public @interface ExploreTest {
+
+    /** {@return after how many seconds no further case begins; with 0, the setting {@code embeddedcluster.explore.seconds} decides, or else 60} */
+    int seconds() default 0;
+
+    /** {@return the seed of the clusters of all runs; 0 for a random seed} */
+    long seed() default 0;
+
+    /** {@return the faults and moments to leave out, as the summary names them; a part of a name is enough, as in {@code kill-instance}} */
+    String[] except() default {};
+}
