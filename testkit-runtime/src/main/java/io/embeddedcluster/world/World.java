@@ -63,6 +63,15 @@ public interface World extends AutoCloseable {
      */
     Application application(String name, int instanceCount, InstanceFactory factory);
 
+    /**
+     * As {@link #application}, but each instance is a process, in any language. A kill is a real {@code kill -9}, and a shutdown sends {@code SIGTERM}. If a
+     * process ends by itself with a status other than 0, the test fails.
+     *
+     * @param command gives the command, the folder, the environment and the output. The environment also gets {@link Instance#properties}, as in {@code
+     *     BOOTSTRAP_SERVERS}, and {@code INSTANCE_NAME}
+     */
+    Application process(String name, int instanceCount, ProcessBuilder command);
+
     /** {@return the list of effects with this name, such as {@code shipped}} Starts the {@link #history()}, if it is off. */
     <T> Effects<T> effects(String name);
 

@@ -115,8 +115,8 @@ public final class ApplicationEngine extends LiveEngine {
     }
 
     void died(String instance, String what, Throwable problem) {
-        journal().record(instance, DIED, what + ": " + problem);
         unreportedDeaths.add(new InstanceFailure(instance + " has failed: its " + what + " of " + problem, problem));
+        journal().record(instance, DIED, what + ": " + problem);
     }
 
     /** {@return whether a thread has died, and no check has reported this yet} */

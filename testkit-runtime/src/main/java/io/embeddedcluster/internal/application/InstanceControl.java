@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceControl implements NodeControl {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(1);
-    private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(30);
+    static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(30);
 
     private final int id;
     private final ApplicationEngine engine;
@@ -198,14 +198,14 @@ final class InstanceControl implements NodeControl {
     @Override
     public synchronized void pause() {
         slot.pause();
-        life().gate().set(Gate.State.PAUSED);
+        life().pause();
         engine.callers().expire(life());
     }
 
     @Override
     public synchronized void resume() {
         slot.resume();
-        life().gate().set(Gate.State.OPEN);
+        life().resume();
     }
 
     /** Begins the end of the instance at the end of the world. Returns a test for the end of {@code close()}. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -95,6 +96,23 @@ final class Life {
     void die() {
         threads.ignoreDeaths();
         gate.set(Gate.State.DEAD);
+        process().ifPresent(InstanceProcess::kill);
+    }
+
+    void pause() {
+        gate.set(Gate.State.PAUSED);
+        process().ifPresent(process -> process.signal("STOP"));
+    }
+
+    void resume() {
+        process().ifPresent(process -> process.signal("CONT"));
+        gate.set(Gate.State.OPEN);
+    }
+
+    private Optional<InstanceProcess> process() {
+        return Optional.ofNullable(started.isCompletedExceptionally() ? null : started.getNow(null))
+                .filter(InstanceProcess.class::isInstance)
+                .map(InstanceProcess.class::cast);
     }
 
     /** Closes the application, and interrupts its threads meanwhile. Returns whether {@code close()} has returned in time. */

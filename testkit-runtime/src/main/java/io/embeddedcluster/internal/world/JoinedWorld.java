@@ -5,6 +5,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.application.InstanceProcess;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -127,6 +128,11 @@ public final class JoinedWorld implements World {
             add(new EngineHandle(engine));
         }
         return engine.start(instanceCount);
+    }
+
+    @Override
+    public Application process(String name, int instanceCount, ProcessBuilder command) {
+        return application(name, instanceCount, instance -> new InstanceProcess(command, instance));
     }
 
     private void add(RunningCluster member) {

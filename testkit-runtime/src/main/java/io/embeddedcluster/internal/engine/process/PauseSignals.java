@@ -38,7 +38,7 @@ public final class PauseSignals {
     }
 
     /** Sends {@code STOP} or {@code CONT}, and returns whether the process got it. */
-    static boolean send(String signal, long pid) {
+    public static boolean send(String signal, long pid) {
         return send(KILL.orElseThrow(), signal, pid);
     }
 

@@ -1,0 +1,80 @@
+package io.embeddedcluster.internal.application;
+
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.process.PauseSignals;
+import io.embeddedcluster.world.Instance;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** One start of an instance that is a process of the operating system, with the processes that it starts. Threading: any thread but an event loop. */
+public final class InstanceProcess implements AutoCloseable {
+
+    private final Process process;
+
+    /** Starts the process. Call this constructor on a thread of the instance, so that an end with an error counts as the death of a thread. */
+    public InstanceProcess(ProcessBuilder command, Instance instance) throws IOException {
+        ProcessBuilder own = new ProcessBuilder(command.command())
+                .directory(command.directory())
+                .redirectErrorStream(true)
+                .redirectOutput(command.redirectOutput());
+        own.environment().clear();
+        own.environment().putAll(command.environment());
+        own.environment().put("INSTANCE_NAME", instance.name());
+        instance.properties()
+                .forEach((key, value) -> own.environment()
+                        .put(key.toString().toUpperCase(Locale.ROOT).replaceAll("\\W", "_"), value.toString()));
+        process = own.start();
+        new Thread(() -> watch(instance.name()), "watcher of the process").start();
+    }
+
+    /** A process stands still if nobody reads its output. */
+    private void watch(String name) {
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            output.lines().forEach(line -> System.out.println(name + ": " + line));
+        } catch (IOException | UncheckedIOException isClosed) {
+            // The end of the process has closed the stream.
+        }
+        int status = process.onExit().join().exitValue();
+        if (status != 0) {
+            throw new IllegalStateException("the process has ended with status " + status);
+        }
+    }
+
+    private List<ProcessHandle> all() {
+        return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+    }
+
+    /** As {@code kill -9}. */
+    void kill() {
+        all().forEach(ProcessHandle::destroyForcibly);
+        process.onExit().join();
+    }
+
+    /** Sends {@code STOP} or {@code CONT}. On Windows, only the connections of a paused instance stand still. */
+    void signal(String name) {
+        if (PauseSignals.areAvailable()) {
+            all().forEach(each -> PauseSignals.send(name, each.pid()));
+        }
+    }
+
+    /** Asks the processes to end, and waits for them. An interrupt kills them. */
+    @Override
+    public void close() {
+        List<ProcessHandle> all = all();
+        all.forEach(ProcessHandle::destroy);
+        try {
+            Polling.await(
+                    "the process has ended",
+                    InstanceControl.SHUTDOWN_LIMIT,
+                    () -> all.stream().noneMatch(ProcessHandle::isAlive));
+        } finally {
+            all.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+}
