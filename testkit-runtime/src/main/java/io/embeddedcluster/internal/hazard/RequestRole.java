@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.hazard;
 
-/** What a request does for the application. */
+/** The meaning of a request for the application. */
 public enum RequestRole {
     /** The request is no moment, such as a heartbeat. */
     NONE,
@@ -12,6 +12,6 @@ public enum RequestRole {
     WRITES,
     /** The request confirms work, as a commit does, or it is a message that announces work. It does not show that the application makes progress. */
     CONFIRMS,
-    /** The request only reads. A fault there seldom shows a bug, so an exploration tries it late. */
+    /** The request only reads. A fault there rarely shows a bug, so an exploration tries it late. */
     READS
 }

@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.hazard.Scene;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What production can do to the members of groups, and to transactions. */
+/** The hazards for the members of groups, and for transactions. */
 record CoordinatorHazards(KafkaEngine engine) {
 
     private static final Predicate<String> COMMITS = Hazard.anyOf("OFFSET_COMMIT", "TXN_OFFSET_COMMIT");

@@ -20,7 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What production can do to the records of a producer. */
+/** The hazards for the records of a producer. */
 record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
 
     private static final Predicate<String> PRODUCE = Hazard.anyOf("PRODUCE");

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What production can do to the sessions of ZooKeeper clients. */
+/** The hazards for the sessions of ZooKeeper clients. */
 record SessionHazards(Ensemble ensemble, boolean hasBrokers) {
 
     private static final Duration EXPIRY_LIMIT = Duration.ofSeconds(5);

@@ -3,12 +3,14 @@ package io.embeddedcluster.internal.launcher.command;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.command.CommandTable;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Writes a record with Kafka's client. The answer is the position of the record, after all in-sync replicas have it. */
@@ -40,8 +42,11 @@ final class ProduceCommand {
             RecordMetadata written =
                     producer.send(new ProducerRecord<>(topic, words.get(1))).get();
             return written.topic() + "-" + written.partition() + "@" + written.offset();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("cannot write to topic " + topic + ": " + e.getCause(), e);
+        } catch (ExecutionException | KafkaException e) {
+            // If the broker refuses the producer's id before the record is sent, send() itself throws, with the refusal
+            // as the cause.
+            throw new IllegalStateException(
+                    "cannot write to topic " + topic + ": " + Objects.requireNonNullElse(e.getCause(), e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while writing to topic " + topic, e);

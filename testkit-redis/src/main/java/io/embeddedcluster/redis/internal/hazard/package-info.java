@@ -1,4 +1,4 @@
-/** What production can do to the clients of Redis. */
+/** The moments of the clients of Redis, and their hazards. */
 @NullMarked
 package io.embeddedcluster.redis.internal.hazard;
 

@@ -13,7 +13,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Decides whether the failure of a run with faults can be a bug of the application. In doubt, it is none. */
+/** Decides whether the failure of a run with faults can be a bug of the application. In doubt, the failure does not count. */
 record Judge(Moments moments, List<Ambush> fired) {
 
     /** A client can need this long to connect again. */
