@@ -24,8 +24,10 @@ class JedisClusterTest {
             List<String> stages = new ArrayList<>();
             Outages.cause(redis, stage -> {
                 stages.add(stage);
-                client.rpush(Outages.KEY, stage);
-                assertThat(client.lrange(Outages.KEY, 0, -1)).isEqualTo(stages);
+                // Jedis repeats a write whose answer takes two seconds, so the test would depend on time with a write
+                // such as RPUSH.
+                client.zadd(Outages.KEY, stages.size(), stage);
+                assertThat(client.zrange(Outages.KEY, 0, -1)).isEqualTo(stages);
             });
         }
     }

@@ -2,7 +2,7 @@ package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -22,7 +21,7 @@ public final class CommandTable {
     private static final int MOST_SPELLINGS = 1_000;
 
     private final NavigableMap<String, Entry> commands = new TreeMap<>();
-    private final Queue<Runnable> laterGroups = new ArrayDeque<>();
+    private final List<Group> laterGroups = new ArrayList<>();
 
     /** The commands without subcommands that requests have named, as the requests spell them. */
     private final Map<Bytes, Entry> bySpelling = new LinkedHashMap<>();
@@ -59,27 +58,35 @@ public final class CommandTable {
     }
 
     /**
-     * Adds a group of commands when a request names a command that the table does not have yet. Groups are added in the order of these calls. A
-     * command that also runs without a subcommand must be in one group with its subcommands.
+     * Adds a group of commands when a request names a command that the table does not have yet. A command that also runs without a subcommand must
+     * be in one group with its subcommands.
      *
+     * @param beginnings how the usual commands of the group begin, in lower case and with spaces between them. The table first adds the group with
+     *     the longest beginning that suits the request, and then the other groups in the order of these calls
      * @param adding calls the other methods for each command of the group
      */
-    public void addLater(Runnable adding) {
-        laterGroups.add(adding);
+    public void addLater(String beginnings, Runnable adding) {
+        laterGroups.add(new Group(beginnings.split(" "), adding));
     }
 
     /** Returns whether there are more commands now. */
-    private boolean addNextGroup() {
-        Runnable adding = laterGroups.poll();
-        if (adding != null) {
-            adding.run();
+    private boolean addGroupFor(String name) {
+        if (laterGroups.isEmpty()) {
+            return false;
         }
-        return adding != null;
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        Group best = laterGroups.get(0);
+        for (Group group : laterGroups) {
+            best = group.sharedLength(lowerCase) > best.sharedLength(lowerCase) ? group : best;
+        }
+        laterGroups.remove(best);
+        best.adding.run();
+        return true;
     }
 
     private void addOthers() {
         while (!laterGroups.isEmpty()) {
-            addNextGroup();
+            laterGroups.remove(0).adding.run();
         }
     }
 
@@ -123,7 +130,7 @@ public final class CommandTable {
         if (found.isPresent() && !hasSubcommands && bySpelling.size() < MOST_SPELLINGS) {
             bySpelling.put(request.get(0), found.get());
         }
-        return found.isEmpty() && addNextGroup() ? search(request) : found;
+        return found.isEmpty() && addGroupFor(name) ? search(request) : found;
     }
 
     private CommandException unknown(List<Bytes> request) {
@@ -191,4 +198,24 @@ public final class CommandTable {
      * @param keys finds the keys of a request
      */
     public record Entry(CommandSpec spec, Function<List<Bytes>, List<Bytes>> keys, Command command) {}
+
+    private static final class Group {
+
+        private final String[] beginnings;
+        private final Runnable adding;
+
+        Group(String[] beginnings, Runnable adding) {
+            this.beginnings = beginnings;
+            this.adding = adding;
+        }
+
+        /** {@return the length of the longest beginning that the name has, or 0} */
+        int sharedLength(String name) {
+            int longest = 0;
+            for (String beginning : beginnings) {
+                longest = name.startsWith(beginning) ? Math.max(longest, beginning.length()) : longest;
+            }
+            return longest;
+        }
+    }
 }

@@ -82,9 +82,7 @@ public final class RedisProduction extends Production {
         if (READING.contains(api)) {
             return RequestRole.READS;
         }
-        return api.equals("EXEC") || (CommandNames.all().contains(api) && CommandNames.hasKeys(api))
-                ? RequestRole.WRITES
-                : RequestRole.NONE;
+        return api.equals("EXEC") || CommandNames.hasKeys(api) ? RequestRole.WRITES : RequestRole.NONE;
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.embeddedcluster.redis.internal.command.string.BitCommands;
 import io.embeddedcluster.redis.internal.command.string.BitFieldCommands;
 import io.embeddedcluster.redis.internal.command.string.CounterCommands;
 import io.embeddedcluster.redis.internal.command.string.HyperLogLogCommands;
+import io.embeddedcluster.redis.internal.command.string.StringCommands;
 import io.embeddedcluster.redis.internal.command.string.SubstringCommands;
 import io.embeddedcluster.redis.internal.data.HashOrder;
 import io.embeddedcluster.redis.internal.data.Keyspace;
@@ -32,32 +33,44 @@ final class DataCommands {
 
     private DataCommands() {}
 
-    /** Adds the commands for keys of any type. */
-    static void addForKeys(CommandTable commands, Host host, List<Keyspace> databases, HashOrder order) {
-        ExpiryCommands.addTo(commands);
-        new KeyCommands(databases, host.random("keys"), order).addTo(commands);
-    }
-
-    /** Adds the commands for values, except the plain commands for strings. */
-    static void addForValues(CommandTable commands, Host host, HashOrder order, boolean isCluster) {
-        BitCommands.addTo(commands);
-        BitFieldCommands.addTo(commands);
-        CounterCommands.addTo(commands);
-        new DumpCommands(commands).addTo(commands);
-        GeoCommands.addTo(commands);
-        GeoRadiusCommands.addTo(commands);
-        new HashCommands(host.random("hashes"), order).addTo(commands);
-        HyperLogLogCommands.addTo(commands);
-        ListCommands.addTo(commands);
-        ListPopCommands.addTo(commands);
-        ObjectCommands.addTo(commands);
-        new SetAlgebraCommands(order).addTo(commands);
-        new SetCommands(host.random("sets"), order).addTo(commands);
-        new SortCommands(isCluster).addTo(commands);
-        SortedSetCombineCommands.addTo(commands);
-        new SortedSetCommands(host.random("sorted-sets"), order).addTo(commands);
-        SortedSetPopCommands.addTo(commands);
-        StreamCommands.addTo(commands);
-        SubstringCommands.addTo(commands);
+    /** Lets the table add the commands of each type when it needs them. */
+    static void addLater(
+            CommandTable commands, Host host, List<Keyspace> databases, HashOrder order, boolean isCluster) {
+        commands.addLater("get set mget mset", () -> StringCommands.addTo(commands));
+        commands.addLater("expire pexpire ttl pttl persist", () -> ExpiryCommands.addTo(commands));
+        commands.addLater(
+                "del unlink exists keys scan type rename",
+                () -> new KeyCommands(databases, host.random("keys"), order).addTo(commands));
+        commands.addLater("incr decr", () -> CounterCommands.addTo(commands));
+        commands.addLater("h", () -> new HashCommands(host.random("hashes"), order).addTo(commands));
+        commands.addLater("l r bl br", () -> {
+            ListCommands.addTo(commands);
+            ListPopCommands.addTo(commands);
+        });
+        commands.addLater("s", () -> {
+            new SetAlgebraCommands(order).addTo(commands);
+            new SetCommands(host.random("sets"), order).addTo(commands);
+        });
+        commands.addLater("z bz", () -> {
+            SortedSetCombineCommands.addTo(commands);
+            new SortedSetCommands(host.random("sorted-sets"), order).addTo(commands);
+            SortedSetPopCommands.addTo(commands);
+        });
+        commands.addLater("x", () -> StreamCommands.addTo(commands));
+        commands.addLater("append strlen getrange setrange", () -> SubstringCommands.addTo(commands));
+        commands.addLater("bit getbit setbit", () -> {
+            BitCommands.addTo(commands);
+            BitFieldCommands.addTo(commands);
+        });
+        commands.addLater("geo", () -> {
+            GeoCommands.addTo(commands);
+            GeoRadiusCommands.addTo(commands);
+        });
+        commands.addLater("pf", () -> HyperLogLogCommands.addTo(commands));
+        commands.addLater("dump restore object sort", () -> {
+            new DumpCommands(commands).addTo(commands);
+            ObjectCommands.addTo(commands);
+            new SortCommands(isCluster).addTo(commands);
+        });
     }
 }

@@ -28,7 +28,6 @@ import io.embeddedcluster.redis.internal.command.session.HelloCommand;
 import io.embeddedcluster.redis.internal.command.session.PubSubCommands;
 import io.embeddedcluster.redis.internal.command.session.TrackingCommands;
 import io.embeddedcluster.redis.internal.command.session.TransactionCommands;
-import io.embeddedcluster.redis.internal.command.string.StringCommands;
 import io.embeddedcluster.redis.internal.data.HashOrder;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.KeyspaceListener;
@@ -106,17 +105,24 @@ final class RedisServer {
 
     /**
      * Each command costs a new JVM a class, and each server some time at its start. So the table gets a group when a request first needs it. The
-     * first groups are those with which clients begin.
+     * groups are small, because the request waits meanwhile, and a client that loses its patience sends the request again.
      */
     private void addCommands(NodeSetup setup, TransactionCommands transactions) {
         long startMillis = host.clock().wallMillis();
-        commands.addLater(() -> StringCommands.addTo(commands));
-        commands.addLater(this::addClientCommands);
-        commands.addLater(() -> new ClusterCommands(this::clusterMember).addTo(commands));
-        commands.addLater(() -> addConnectionCommands(setup.settings(), startMillis));
-        commands.addLater(() -> DataCommands.addForKeys(commands, host, databases, order));
-        commands.addLater(() -> addServerCommands(setup, transactions));
-        commands.addLater(() -> DataCommands.addForValues(commands, host, order, cluster.isPresent()));
+        commands.addLater("client", this::addClientCommands);
+        commands.addLater("cluster asking readonly", () -> new ClusterCommands(this::clusterMember).addTo(commands));
+        commands.addLater(
+                "auth hello ping echo select quit info flush dbsize time",
+                () -> addConnectionCommands(setup.settings(), startMillis));
+        commands.addLater("multi exec discard watch unwatch", () -> transactions.addTo(commands));
+        commands.addLater(
+                "pub spub sub psub ssub",
+                () -> new PubSubCommands(
+                                subscriptions, cluster.<PubSubCommands.Cluster>map(part -> part.member()::publish))
+                        .addTo(commands));
+        commands.addLater("eval script", () -> addScriptCommands(setup.settings()));
+        commands.addLater("client cluster command config wait role repl", () -> addServerCommands(setup));
+        DataCommands.addLater(commands, host, databases, order, cluster.isPresent());
     }
 
     private void addClientCommands() {
@@ -132,9 +138,15 @@ final class RedisServer {
         new ServerCommands(databases, information).addTo(commands);
     }
 
-    private void addServerCommands(NodeSetup setup, TransactionCommands transactions) {
+    private void addScriptCommands(Settings settings) {
+        ScriptAccess access = new ScriptAccess(copies, cluster.map(ClusterPart::gate), this::runInside);
+        ScriptCommands scripts = new ScriptCommands(settings, commands, access, host.clock()::wallMillis);
+        scripts.addTo(commands);
+        host.whenOver(scripts::close);
+    }
+
+    private void addServerCommands(NodeSetup setup) {
         Settings settings = setup.settings();
-        transactions.addTo(commands);
         new ClusterAdminCommands(this::clusterMember).addTo(commands);
         new CommandCommands(commands).addTo(commands);
         new ConfigCommands(settings).addTo(commands);
@@ -143,13 +155,7 @@ final class RedisServer {
         new MigrateCommand(host, setup.directory(), pause, cluster.isPresent(), this::deleteMoved).addTo(commands);
         new PauseCommands(pause, host).addTo(commands);
         new PersistenceCommands(copies.file()).addTo(commands);
-        new PubSubCommands(subscriptions, cluster.<PubSubCommands.Cluster>map(part -> part.member()::publish))
-                .addTo(commands);
         new ReplicationCommands(copies.replication(), settings).addTo(commands);
-        ScriptAccess access = new ScriptAccess(copies, cluster.map(ClusterPart::gate), this::runInside);
-        ScriptCommands scripts = new ScriptCommands(settings, commands, access, host.clock()::wallMillis);
-        scripts.addTo(commands);
-        host.whenOver(scripts::close);
         new TrackingCommands(clients, tracking).addTo(commands);
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,5 +61,21 @@ class CommandTableTest {
 
     private static List<Bytes> request(String... words) {
         return Stream.of(words).map(Bytes::of).toList();
+    }
+
+    @Test
+    void requestAddsOnlyTheGroupWithTheLongestSuitableBeginning() {
+        List<String> added = new ArrayList<>();
+        CommandTable lazy = new CommandTable();
+        Map.of("h", "hset", "hello", "hello", "l r", "rpush", "x", "rare")
+                .forEach((beginnings, name) -> lazy.addLater(beginnings, () -> {
+                    added.add(name);
+                    lazy.add(CommandSpec.keyless(name, 1), call -> Reply.OK);
+                }));
+
+        assertThat(lazy.search(List.of(Bytes.of("RPUSH")))).isPresent();
+        assertThat(lazy.search(List.of(Bytes.of("HELLO")))).isPresent();
+        assertThat(added).containsExactly("rpush", "hello");
+        assertThat(lazy.search(List.of(Bytes.of("RARE")))).isPresent();
     }
 }
