@@ -53,6 +53,13 @@
       <optional>true</optional>
     </dependency>
 
+    <!-- Runs an ordinary test again for an exploration. Maven, Gradle and IDEs bring their own version. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <optional>true</optional>
+    </dependency>
+
     <!-- For stand-alone programs. -->
     <dependency>
       <groupId>info.picocli</groupId>

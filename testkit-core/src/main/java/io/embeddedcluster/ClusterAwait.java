@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -116,8 +117,10 @@ public final class ClusterAwait implements Await {
         }
         if (!isTrue) {
             String shown = state.get();
-            throw new TestkitException("waited " + timeout + " until " + what + ", in vain\n" + shown
-                    + (shown.isEmpty() ? "" : "\n") + cluster.describe());
+            throw new TestkitException(
+                    "waited " + timeout + " until " + what + ", in vain\n" + shown + (shown.isEmpty() ? "" : "\n")
+                            + cluster.describe(),
+                    new DeadlineException());
         }
     }
 

@@ -23,11 +23,11 @@ class RuntimeArchitectureTest extends ModuleRules {
     private static final List<String> LAYERS = List.of(
             ".world.junit",
             ".linearizability",
-            ".internal.junit.explore",
             ".internal.junit.chaos",
             ".internal.junit",
             ".internal.junit.cluster",
             ".internal.command",
+            ".internal.explore",
             ".internal.world",
             ".internal.moment",
             ".internal.application",
@@ -84,6 +84,7 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.engine.process",
                         "..internal.command",
                         "..internal.junit..",
+                        "..internal.explore",
                         "..internal.world",
                         "..internal.moment",
                         "..internal.application")

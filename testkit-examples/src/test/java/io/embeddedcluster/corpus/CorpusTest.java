@@ -1,68 +1,131 @@
 package io.embeddedcluster.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.embeddedcluster.corpus.Ledger.Measure;
+import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.commons.support.ReflectionSupport;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.testkit.engine.EngineTestKit;
 
 /**
- * Explores each application of the corpus and its twin, with the defaults. {@code -Dcorpus=Commit} selects the entries whose full names match this
- * pattern, and {@code -Dembeddedcluster.explore.seconds} sets the time for each of them.
+ * Explores each application of the corpus and its twin, with the defaults, and notes the results in the {@link Ledger}. {@code -Dcorpus=Commit}
+ * selects the entries whose full names match this pattern. {@code -Dcorpus.tries=20} sets how often a twin and the printed code run.
  */
 @Tag("soak")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CorpusTest {
 
-    static Stream<Class<?>> entries() {
+    private static final int TRIES = Integer.getInteger("corpus.tries", 1);
+    private static final Pattern SECONDS = Pattern.compile("confirmed after (\\d+) s");
+
+    static List<Class<?>> entries() {
         Pattern wanted = Pattern.compile(System.getProperty("corpus", ""));
         return ReflectionSupport.findAllClassesInPackage(
                         Entry.class.getPackageName(),
                         type -> Entry.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers()),
                         name -> wanted.matcher(name).find())
                 .stream()
-                .sorted(Comparator.comparing(Class::getName));
-    }
-
-    private static List<String> failures(Class<?> entry, Variant variant) {
-        return EngineTestKit.engine("junit-jupiter")
-                .configurationParameter(Entry.VARIANT, variant.name())
-                .selectors(selectClass(entry))
-                .execute()
-                .allEvents()
-                .failed()
-                .stream()
-                .map(event -> event.getRequiredPayload(TestExecutionResult.class)
-                        .getThrowable()
-                        .orElseThrow())
-                .map(failure -> String.valueOf(failure.getMessage()))
+                .sorted(Comparator.comparing(Class::getName))
                 .toList();
     }
 
     @ParameterizedTest
     @MethodSource("entries")
-    void wrongApplicationIsFound(Class<?> entry) {
-        List<String> failures = failures(entry, Variant.WRONG);
+    @Order(1)
+    void wrongApplicationIsFound(Class<?> entry) throws IOException {
+        List<String> finds = Outcome.of(entry, Variant.WRONG, Map.of()).failures().stream()
+                .map(failure -> String.valueOf(failure.getMessage()))
+                .toList();
 
-        failures.forEach(failure -> System.out.println(entry.getSimpleName() + ": " + failure));
-        assertThat(failures)
-                .as(entry.getSimpleName())
-                .singleElement()
-                .asString()
-                .contains("\nFault: ");
+        String seconds = SECONDS.matcher(String.join("", finds))
+                .results()
+                .map(time -> time.group(1))
+                .findFirst()
+                .orElse("no");
+        Ledger.write(entry, Measure.FIND, List.of(seconds), finds);
+        assertThat(finds).as(entry.getSimpleName()).singleElement().asString().contains("\nFault: ");
     }
 
     @ParameterizedTest
     @MethodSource("entries")
-    void twinPasses(Class<?> entry) {
-        assertThat(failures(entry, Variant.CORRECT)).as(entry.getSimpleName()).isEmpty();
+    void twinPasses(Class<?> entry) throws IOException {
+        List<Outcome> tries = Stream.generate(() -> Outcome.of(entry, Variant.CORRECT, Map.of()))
+                .limit(TRIES)
+                .toList();
+
+        note(entry, Measure.TWIN_PASSES, tries, outcome -> outcome.failures().isEmpty());
+        assertThat(tries).flatMap(Outcome::failures).as(entry.getSimpleName()).isEmpty();
+    }
+
+    /** The next three methods only measure, because single entries can miss. {@link CorpusFiguresTest} judges their sums. */
+    @ParameterizedTest
+    @MethodSource("entries")
+    void measurePrintedCode(Class<?> entry) throws IOException {
+        Map<String, String> code = Map.of(PlainRun.CODE, find(entry));
+
+        note(
+                entry,
+                Measure.CODE_FAILS,
+                Stream.generate(() -> Outcome.of(entry, Variant.WRONG, code))
+                        .limit(TRIES)
+                        .toList(),
+                Outcome::hasFailedUnderItsFaults);
+    }
+
+    @ParameterizedTest
+    @MethodSource("entries")
+    void measurePrintedCodeOnRealServers(Class<?> entry) throws IOException {
+        assumeThat(entry.getPackageName()).doesNotEndWith("zookeeper");
+        Map<String, String> code =
+                Map.of(PlainRun.CODE, find(entry), "embeddedcluster.engine", "kafka", "embeddedredis.engine", "redis");
+
+        note(
+                entry,
+                Measure.CODE_FAILS_ON_REAL_SERVERS,
+                List.of(Outcome.of(entry, Variant.WRONG, code)),
+                Outcome::hasFailedUnderItsFaults);
+    }
+
+    @ParameterizedTest
+    @MethodSource("entries")
+    void measureDefaultChaos(Class<?> entry) throws IOException {
+        note(
+                entry,
+                Measure.CHAOS_FAILS,
+                List.of(Outcome.of(entry, Variant.WRONG, Map.of(DefaultChaos.SWITCH, "true"))),
+                Outcome::hasFailedInChaos);
+    }
+
+    private static String find(Class<?> entry) {
+        String find = Ledger.text(entry, Measure.FIND).orElse("");
+        assumeThat(find).contains("world.faults()");
+        return find;
+    }
+
+    private static void note(Class<?> entry, Measure measure, List<Outcome> tries, Predicate<Outcome> isYes)
+            throws IOException {
+        Ledger.write(
+                entry,
+                measure,
+                tries.stream()
+                        .map(outcome -> isYes.test(outcome) ? "yes" : "no")
+                        .toList(),
+                tries.stream()
+                        .flatMap(outcome -> outcome.reasons().stream())
+                        .distinct()
+                        .toList());
     }
 }

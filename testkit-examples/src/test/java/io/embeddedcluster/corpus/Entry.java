@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /** One mistake: an application with its corrected twin, and the test that a user would write who does not know the mistake. */
-@ExtendWith(Entry.Setup.class)
+@ExtendWith({Entry.Setup.class, PlainRun.class, DefaultChaos.class})
 public abstract class Entry {
 
     /** The configuration parameter that selects the {@link Variant}. */

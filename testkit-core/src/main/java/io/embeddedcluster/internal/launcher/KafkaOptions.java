@@ -5,7 +5,6 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.SecurityProtocol;
-import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.internal.command.LaunchedSystem;
 import io.embeddedcluster.internal.launcher.command.ClusterCommands;
 import java.io.File;
@@ -59,10 +58,11 @@ public final class KafkaOptions implements LaunchedSystem {
 
     @Option(
             names = "--topic",
-            paramLabel = "<name:partitions:rf[:key=value...]>",
+            paramLabel = "<name[:partitions:rf[:key=value...]]>",
             converter = TopicOption.class,
-            description = "A topic that exists from the start; repeatable.")
-    private List<TopicSpec> topics = new ArrayList<>();
+            description =
+                    "A topic that exists from the start; repeatable. A name alone has one partition with up to three replicas.")
+    private List<TopicOption.Wish> topics = new ArrayList<>();
 
     @Option(
             names = "--broker-config",
@@ -222,7 +222,7 @@ public final class KafkaOptions implements LaunchedSystem {
             }
             builder.acl(acl.substring(0, colon), acl.substring(colon + 1));
         }
-        topics.forEach(builder::topic);
+        topics.forEach(topic -> builder.topic(topic.with(brokers)));
         ConfigOption.together("--broker-config", brokerConfig).forEach(builder::brokerConfig);
         ConfigOption.together("--quorum-config", quorumConfig).forEach(builder::quorumConfig);
         return builder;

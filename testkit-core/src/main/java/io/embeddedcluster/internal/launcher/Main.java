@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.launcher;
 
+import io.embeddedcluster.internal.command.MergeCommand;
 import io.embeddedcluster.internal.command.ProgramOptions;
 import io.embeddedcluster.internal.launcher.demo.DemoCommand;
 import picocli.CommandLine;
@@ -11,7 +12,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "testkit",
         description = "Runs Kafka brokers and ZooKeeper servers in one process, for tests in any language.",
-        subcommands = {StartCommand.class, DemoCommand.class})
+        subcommands = {StartCommand.class, ExploreCommand.class, MergeCommand.class, DemoCommand.class})
 public final class Main {
 
     @Option(

@@ -30,6 +30,8 @@ class MainTest {
     /** The arguments, and after the arrow the exit status and the message. */
     private static final String WRONG = """
             dance                                => 2 Unmatched argument at index 0: 'dance'
+            demo --explore --kills 2             => 2 --explore with --chaos, --kills or --report (expected:
+            merge nowhere                        => 1 error nowhere (expected: a file that ends in .exploration.json
             start now                            => 2 Unmatched argument at index 1: 'now'
             start --no-such-option               => 2 Unknown option: '--no-such-option'
             start --brokers                      => 2 Missing required parameter for option '--brokers' (<n>)
@@ -48,7 +50,7 @@ class MainTest {
             start --brokers 0 --quorum-connect-string localhost:2181   => 1 error brokers: 0, and the quorum is outside (expected: at least 1 broker
             start --quorum-connect-string nonsense => 1 error quorumConnectString: "nonsense": "nonsense" is not a host and a port (expected: host:port
             start --quorum-connect-string=       => 1 error quorumConnectString: "" (expected: host:port
-            start --topic orders                 => 2 Invalid value for option '--topic' (<name:partitions:rf[:key=value...]>): "orders" (expected: name:
+            start --topic orders:3               => 2 Invalid value for option '--topic' (<name[:partitions:rf[:key=value...]]>): "orders:3" (expected: a name, or name:
             start --topic orders:0:1             => 2 Invalid value for option '--topic'
             start --topic orders:1:0             => 2 Invalid value for option '--topic'
             start --topic orders:many:1          => 2 Invalid value for option '--topic'

@@ -15,12 +15,19 @@ class TopicOptionTest {
 
     @Test
     void readsNamePartitionsAndReplicas() {
-        assertThat(option.convert("orders:3:2")).isEqualTo(TopicSpec.of("orders", 3, 2));
+        assertThat(option.convert("orders:3:2").with(1)).isEqualTo(TopicSpec.of("orders", 3, 2));
+    }
+
+    @Test
+    void nameAloneHasOnePartitionWithUpToThreeReplicas() {
+        assertThat(option.convert("orders").with(2)).isEqualTo(TopicSpec.of("orders", 1, 2));
+        assertThat(option.convert("orders").with(5)).isEqualTo(TopicSpec.of("orders", 1, 3));
     }
 
     @Test
     void readsConfigs() {
-        assertThat(option.convert("orders:3:2:min.insync.replicas=2:cleanup.policy=compact"))
+        assertThat(option.convert("orders:3:2:min.insync.replicas=2:cleanup.policy=compact")
+                        .with(1))
                 .isEqualTo(TopicSpec.of("orders", 3, 2)
                         .withConfig("min.insync.replicas", "2")
                         .withConfig("cleanup.policy", "compact"));
@@ -28,7 +35,6 @@ class TopicOptionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "orders, name:partitions:replicationFactor",
         "orders:3, name:partitions:replicationFactor",
         "orders:x:3, 'topic orders: partitions: x (expected: a whole number)'",
         "orders:3:99999999999, 'topic orders: replicationFactor: 99999999999 (expected: a whole number)'",

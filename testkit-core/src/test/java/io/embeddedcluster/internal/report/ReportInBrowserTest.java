@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -94,6 +96,27 @@ class ReportInBrowserTest {
     private String operationsTab(Predicate<Operation> isCounted) {
         long count = minute.operations.stream().filter(isCounted).count();
         return String.format(Locale.ROOT, "Operations %,d", count);
+    }
+
+    @Test
+    void pageOfAnExplorationBeginsWithItsTable() throws IOException {
+        Path explored = Files.copy(PAGE, PAGE.resolveSibling("explored.html"), StandardCopyOption.REPLACE_EXISTING);
+        try (OutputStream out = Files.newOutputStream(explored, StandardOpenOption.APPEND)) {
+            Report.appendExploration(
+                    "Exploration of a test\n  1 failed\nSET of key <b>größe\n  failed: lose-answer [1]\n  not tried: outage [1]\n",
+                    out);
+        }
+
+        browser.open(explored.toUri().toString());
+        awaitDrawn();
+
+        assertThat(browser.text("#panel").lines())
+                .containsExactly(
+                        "Exploration of a test",
+                        "1 failed",
+                        "SET of key <b>größe",
+                        "failed: lose-answer [1]",
+                        "not tried: outage [1]");
     }
 
     @Test

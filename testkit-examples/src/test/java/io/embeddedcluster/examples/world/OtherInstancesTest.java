@@ -79,13 +79,20 @@ class OtherInstancesTest {
                 .doesNotContain("member-left");
     }
 
-    /** Writes its process id into Redis, and waits. With an argument, it fails at once. */
+    /** Reports an effect, writes its process id into Redis, and waits. With an argument, it fails at once. */
     static final class Program {
         private Program() {}
 
         public static void main(String[] arguments) throws Exception {
             if (arguments.length > 0) {
                 System.exit(3);
+            }
+            String[] effects = System.getenv("EFFECTS_ADDRESS").split(":", 2);
+            try (Socket testkit = new Socket(effects[0], Integer.parseInt(effects[1]))) {
+                testkit.getOutputStream().write("effect started a worker\n".getBytes(StandardCharsets.UTF_8));
+                if (testkit.getInputStream().read() != 'o') {
+                    System.exit(4);
+                }
             }
             String[] address = System.getenv("REDIS_NODES").split(":", 2);
             try (Socket redis = new Socket(address[0], Integer.parseInt(address[1]))) {
@@ -123,6 +130,7 @@ class OtherInstancesTest {
                             .orElseThrow())
                     .toList();
 
+            assertThat(world.effects("started").count()).isEqualTo(2);
             worker.instance(1).kill();
             worker.instance(2).pause();
 

@@ -1,31 +1,31 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.cases;
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.failures;
+import static io.embeddedcluster.redis.junit.Explorations.file;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
-import org.junit.platform.testkit.engine.EngineTestKit;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
@@ -35,61 +35,6 @@ import redis.clients.jedis.exceptions.JedisException;
 @Timeout(300)
 @Tag("slow")
 class ExploreTestTest {
-
-    private static EngineExecutionResults run(Class<?> testCase, String... settings) {
-        EngineTestKit.Builder builder = EngineTestKit.engine("junit-jupiter").selectors(selectClass(testCase));
-        Stream.of(settings)
-                .map(setting -> setting.split("=", 2))
-                .forEach(setting -> builder.configurationParameter(setting[0], setting[1]));
-        return builder.execute();
-    }
-
-    private static List<Throwable> failures(EngineExecutionResults results) {
-        return results.allEvents().failed().stream()
-                .map(event -> event.getRequiredPayload(TestExecutionResult.class)
-                        .getThrowable()
-                        .orElseThrow())
-                .toList();
-    }
-
-    private static String summary(EngineExecutionResults results) {
-        return results.containerEvents().reportingEntryPublished().stream()
-                .map(event -> event.getRequiredPayload(ReportEntry.class)
-                        .getKeyValuePairs()
-                        .get("exploration"))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static JsonObject file(EngineExecutionResults results) throws IOException {
-        return JsonParser.parseString(
-                        Files.readString(Path.of(summary(results).replaceAll("(?s).*File for tools: ", ""))))
-                .getAsJsonObject();
-    }
-
-    private static List<String> cases(EngineExecutionResults results) throws IOException {
-        return file(results).getAsJsonArray("cases").asList().stream()
-                .map(each -> each.getAsJsonObject().get("name").getAsString())
-                .toList();
-    }
-
-    /** Repeats a command after an error, as many applications do. */
-    private static void retrying(RedisCluster redis, Consumer<Jedis> command) {
-        redis.await().until("the command has succeeded", () -> {
-            try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
-                command.accept(client);
-                return true;
-            } catch (JedisException failed) {
-                return false;
-            }
-        });
-    }
-
-    private static void counts(RedisCluster redis) {
-        retrying(redis, client -> client.incr("count"));
-        retrying(redis, client -> assertThat(client.get("count")).as("count").isEqualTo("1"));
-    }
 
     @Test
     void findHasThreeLinesAndCodeThatRepeatsItAndIsReportedOnce() throws IOException {
@@ -105,7 +50,9 @@ class ExploreTestTest {
                                         line -> assertThat(line)
                                                 .isEqualTo(
                                                         "Fault: just after INCR of key count (call 1), the answer of redis-1 was lost with its connection."),
-                                        line -> assertThat(line).startsWith("Cause: "),
+                                        line -> assertThat(line)
+                                                .isEqualTo(
+                                                        "Cause: the server had served INCR of key count, but a client did not get the answer in time; then a client went on with INCR of key count; the servers have served 2 such requests, but only 1 without faults."),
                                         line -> assertThat(line).isEmpty(),
                                         line -> assertThat(line).startsWith("To repeat it"),
                                         line -> assertThat(line).isEmpty(),
@@ -162,6 +109,36 @@ class ExploreTestTest {
         void test(RedisCluster redis) {
             String key = UUID.randomUUID().toString().replaceAll("\\d", "x");
             retrying(redis, client -> assertThat(client.sadd(key, "coat")).isLessThan(2));
+        }
+    }
+
+    @Test
+    void runsOverlapIfTheMethodAllowsIt() {
+        String prefix = "junit.jupiter.execution.parallel.";
+        EngineExecutionResults results = run(
+                ParallelTestCase.class,
+                prefix + "enabled=true",
+                prefix + "config.strategy=fixed",
+                prefix + "config.fixed.parallelism=3");
+
+        assertThat(failures(results)).singleElement().asString().contains("but was: \"2\"");
+        assertThat(summary(results))
+                .contains("  1 failed\n", "  1 failed like an earlier case\n", "  passed: lose-request [1]");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class ParallelTestCase {
+        private static final AtomicInteger RUNS = new AtomicInteger();
+        private static final CountDownLatch OVERLAP = new CountDownLatch(2);
+
+        @ExploreTest(except = {"late", "outage", "GET", "restart", "then"})
+        @Execution(ExecutionMode.CONCURRENT)
+        void test(RedisCluster redis) throws InterruptedException {
+            if (RUNS.incrementAndGet() > 2) {
+                OVERLAP.countDown();
+                OVERLAP.await();
+            }
+            counts(redis);
         }
     }
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.application;
 
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.process.PauseSignals;
+import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Instance;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,15 +10,19 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One start of an instance that is a process of the operating system, with the processes that it starts. Threading: any thread but an event loop. */
 public final class InstanceProcess implements AutoCloseable {
 
     private final Process process;
+    private final LinePort effects;
 
     /** Starts the process. Call this constructor on a thread of the instance, so that an end with an error counts as the death of a thread. */
-    public InstanceProcess(ProcessBuilder command, Instance instance) throws IOException {
+    public InstanceProcess(ProcessBuilder command, Instance instance, Function<String, Effects<String>> lists)
+            throws IOException {
+        effects = new LinePort(line -> addEffect(line, list -> lists.apply(list).by(instance)));
         ProcessBuilder own = new ProcessBuilder(command.command())
                 .directory(command.directory())
                 .redirectErrorStream(true)
@@ -25,11 +30,34 @@ public final class InstanceProcess implements AutoCloseable {
         own.environment().clear();
         own.environment().putAll(command.environment());
         own.environment().put("INSTANCE_NAME", instance.name());
+        own.environment().put(variable(LinePort.EFFECTS_KEY), effects.address());
         instance.properties()
-                .forEach((key, value) -> own.environment()
-                        .put(key.toString().toUpperCase(Locale.ROOT).replaceAll("\\W", "_"), value.toString()));
-        process = own.start();
+                .forEach((key, value) -> own.environment().put(variable(key.toString()), value.toString()));
+        try {
+            process = own.start();
+        } catch (IOException e) {
+            effects.close();
+            throw e;
+        }
         new Thread(() -> watch(instance.name()), "watcher of the process").start();
+    }
+
+    /** {@return the environment variable for a key such as {@code bootstrap.servers}} */
+    public static String variable(String key) {
+        return key.toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
+    }
+
+    private static String addEffect(String line, Function<String, Effects<String>> lists) {
+        String[] words = line.split("\\s+", 3);
+        if (words.length < 3 || !words[0].equals("effect")) {
+            return "error " + line + " (expected: effect <list> <name>)";
+        }
+        try {
+            lists.apply(words[1]).add(words[2]);
+            return "ok";
+        } catch (IllegalArgumentException | IllegalStateException refusal) {
+            return "error " + String.valueOf(refusal.getMessage()).replaceAll("\\s+", " ");
+        }
     }
 
     /** A process stands still if nobody reads its output. */
@@ -54,6 +82,7 @@ public final class InstanceProcess implements AutoCloseable {
     void kill() {
         all().forEach(ProcessHandle::destroyForcibly);
         process.onExit().join();
+        effects.close();
     }
 
     /** Sends {@code STOP} or {@code CONT}. On Windows, only the connections of a paused instance stand still. */
@@ -75,6 +104,7 @@ public final class InstanceProcess implements AutoCloseable {
                     () -> all.stream().noneMatch(ProcessHandle::isAlive));
         } finally {
             all.forEach(ProcessHandle::destroyForcibly);
+            effects.close();
         }
     }
 }

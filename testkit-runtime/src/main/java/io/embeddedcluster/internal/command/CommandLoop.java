@@ -1,16 +1,13 @@
 package io.embeddedcluster.internal.command;
 
+import io.embeddedcluster.internal.application.Lines;
 import io.embeddedcluster.internal.config.SavedText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
-import org.jspecify.annotations.Nullable;
 
 /** Reads one command per line and answers each with one line. Ends at {@code quit} or at the end of the input. */
 public final class CommandLoop {
-
-    /** The maximum length of a line, which is much longer than any command. */
-    private static final int MAX_LINE_CHARS = 64 * 1024;
 
     private static final String QUIT = "quit";
 
@@ -59,14 +56,12 @@ public final class CommandLoop {
 
     End run(Reader in, PrintWriter out, boolean stopsAtError) throws IOException {
         End end = End.NO_COMMAND;
-        for (String line = readLine(in); line != null; line = readLine(in)) {
+        for (String line = Lines.read(in); line != null; line = Lines.read(in)) {
             if (line.isBlank()) {
                 continue;
             }
             end = End.DONE;
-            Answer answer = line.length() <= MAX_LINE_CHARS
-                    ? obey(line)
-                    : Answer.error("a line of more than " + MAX_LINE_CHARS + " characters (expected: a command)");
+            Answer answer = line.length() <= Lines.MOST_CHARS ? obey(line) : Answer.error(Lines.TOO_LONG);
             out.println(answer.line());
             out.flush();
             if (stopsAtError && answer.isError()) {
@@ -77,20 +72,5 @@ public final class CommandLoop {
             }
         }
         return end;
-    }
-
-    /** Returns the next line, or null at the end of the input. Skips most of a line that is too long, to save memory. */
-    private static @Nullable String readLine(Reader in) throws IOException {
-        int next = in.read();
-        if (next < 0) {
-            return null;
-        }
-        StringBuilder line = new StringBuilder();
-        for (; next >= 0 && next != '\n'; next = in.read()) {
-            if (line.length() <= MAX_LINE_CHARS) {
-                line.append((char) next);
-            }
-        }
-        return line.toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.command.LaunchedSystem.Launched;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.ArrayList;
@@ -15,13 +16,32 @@ public final class LaunchedWorld implements AutoCloseable {
 
     private @Nullable JoinedWorld world;
 
+    /**
+     * Starts the clusters of some systems.
+     *
+     * @param seed 0 for a random seed
+     */
+    public static LaunchedWorld start(List<LaunchedSystem> systems, long seed, boolean hasHistory) {
+        LaunchedWorld world = new LaunchedWorld();
+        long worldSeed = LiveNodes.seedFor(seed);
+        try {
+            systems.forEach(system -> world.add(system.start(worldSeed, hasHistory)));
+            return world;
+        } catch (RuntimeException | Error failure) {
+            try (world) {
+                throw failure;
+            }
+        }
+    }
+
     /** Takes over a running cluster. */
     public LaunchedWorld add(Launched system) {
         systems.add(system);
         return this;
     }
 
-    private synchronized JoinedWorld world() {
+    /** {@return the world; add no system afterwards} */
+    public synchronized JoinedWorld world() {
         if (world == null) {
             world = new JoinedWorld(systems.stream().map(Launched::cluster).toList(), List.of());
         }
@@ -35,6 +55,14 @@ public final class LaunchedWorld implements AutoCloseable {
      * @return all addresses, as {@code key=value}
      */
     public List<String> open(List<String> links) {
+        List<String> lines = openLinks(links);
+        lines.add("toxiproxy.url=" + world().toxiproxyUrl());
+        lines.add("seed=" + world().seed());
+        return lines;
+    }
+
+    /** As {@link #open}, but without the Toxiproxy server and the seed. */
+    List<String> openLinks(List<String> links) {
         List<String> lines = new ArrayList<>();
         systems.forEach(system -> lines.addAll(system.lines()));
         for (String link : links) {
@@ -45,8 +73,6 @@ public final class LaunchedWorld implements AutoCloseable {
             lines.add(
                     "link." + parts[0] + "=" + world().link(parts[0], parts[1]).address());
         }
-        lines.add("toxiproxy.url=" + world().toxiproxyUrl());
-        lines.add("seed=" + world().seed());
         return lines;
     }
 

@@ -1,20 +1,19 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.config.SavedText;
-import io.embeddedcluster.internal.engine.live.LiveNodes;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -33,13 +32,8 @@ public final class ProgramOptions {
             "the cluster is closed, because standard input ended without a command; a program that a script starts with & gets"
                     + " an empty input (expected: commands, or --detach-input to keep the cluster until SIGTERM)";
 
-    @Option(
-            names = "--seed",
-            paramLabel = "<n>",
-            defaultValue = "0",
-            scope = ScopeType.INHERIT,
-            description = "Seed of all random choices; 0 for a random seed.")
-    private long seed;
+    @Mixin
+    private WorldOptions ofWorld = new WorldOptions();
 
     @Option(
             names = "--ready-file",
@@ -65,14 +59,6 @@ public final class ProgramOptions {
             scope = ScopeType.INHERIT,
             description = "Record what the clients do, for the checks and the report.")
     private boolean history;
-
-    @Option(
-            names = "--link",
-            paramLabel = "<name=host:port>",
-            scope = ScopeType.INHERIT,
-            description =
-                    "A link in front of another service, such as a database; repeatable. The key link.<name> has its address.")
-    private List<String> links = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
@@ -134,11 +120,9 @@ public final class ProgramOptions {
                     "--fail-on-error with --detach-input (expected: one of them, because a detached program reads no commands)");
         }
         ClusterProgram program = new ClusterProgram(readyFile);
-        try (LaunchedWorld world = new LaunchedWorld()) {
-            long worldSeed = LiveNodes.seedFor(seed);
-            systems.forEach(system -> world.add(system.start(worldSeed, history)));
+        try (LaunchedWorld world = LaunchedWorld.start(systems, ofWorld.seed, history)) {
             CommandLine commandLine = Objects.requireNonNull(command).commandLine();
-            program.announce(world::close, world.open(links), commandLine.getOut());
+            program.announce(world::close, world.open(ofWorld.links), commandLine.getOut());
             return obey(world.commands(), commandLine);
         }
     }

@@ -34,11 +34,36 @@ public final class WorldProgram {
 
     /** Runs the command, and exits with its status: 0 for success, 1 for a failure, 2 for wrong arguments. */
     public static void main(String... arguments) {
-        CommandLine start = new CommandLine(new Start());
+        CommandLine program = new CommandLine(new WorldProgram())
+                .addSubcommand(withSystems(new Start()))
+                .addSubcommand(withSystems(new Explore()))
+                .addSubcommand(new MergeCommand());
+        System.exit(ProgramOptions.commandLine(program).execute(arguments));
+    }
+
+    private static CommandLine withSystems(Object command) {
+        CommandLine line = new CommandLine(command);
         ServiceLoader.load(LaunchedSystem.class, LaunchedSystem.class.getClassLoader())
-                .forEach(start::addSubcommand);
-        System.exit(ProgramOptions.commandLine(new CommandLine(new WorldProgram()).addSubcommand(start))
-                .execute(arguments));
+                .forEach(line::addSubcommand);
+        return line;
+    }
+
+    /** {@return the systems that follow a command, sorted by name} */
+    private static List<LaunchedSystem> systemsOf(@Nullable CommandSpec command) {
+        CommandLine line = Objects.requireNonNull(command).commandLine();
+        List<CommandLine.ParseResult> named = line.getParseResult().subcommands();
+        List<String> names =
+                named.stream().map(system -> system.commandSpec().name()).toList();
+        if (names.isEmpty() || Set.copyOf(names).size() < names.size()) {
+            throw new CommandLine.ParameterException(
+                    line,
+                    "systems: " + names + " (expected: some of "
+                            + line.getSubcommands().keySet() + ", each once)");
+        }
+        return named.stream()
+                .sorted(Comparator.comparing(system -> system.commandSpec().name()))
+                .map(system -> (LaunchedSystem) system.commandSpec().userObject())
+                .toList();
     }
 
     @Command(
@@ -58,20 +83,25 @@ public final class WorldProgram {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            CommandLine start = Objects.requireNonNull(command).commandLine();
-            List<CommandLine.ParseResult> named = start.getParseResult().subcommands();
-            List<String> names =
-                    named.stream().map(system -> system.commandSpec().name()).toList();
-            if (names.isEmpty() || Set.copyOf(names).size() < names.size()) {
-                throw new CommandLine.ParameterException(
-                        start,
-                        "systems: " + names + " (expected: some of "
-                                + start.getSubcommands().keySet() + ", each once)");
-            }
-            return options.run(named.stream()
-                    .sorted(Comparator.comparing(system -> system.commandSpec().name()))
-                    .map(system -> (LaunchedSystem) system.commandSpec().userObject())
-                    .toList());
+            return options.run(systemsOf(command));
+        }
+    }
+
+    @Command(
+            name = "explore",
+            subcommandsRepeatable = true,
+            description = ExploreOptions.DESCRIPTION + " The systems follow as after start.")
+    private static final class Explore implements Callable<Integer> {
+
+        @Mixin
+        private ExploreOptions options = new ExploreOptions();
+
+        @Spec
+        private @Nullable CommandSpec command;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return options.run(systemsOf(command));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.ClusterStateException;
@@ -49,7 +50,8 @@ public record ConditionAwait(
             return condition.getAsBoolean();
         });
         if (!isTrue) {
-            throw new ClusterStateException("waited " + timeout + " until " + what + ", in vain\n" + state.get());
+            throw new ClusterStateException(
+                    "waited " + timeout + " until " + what + ", in vain\n" + state.get(), new DeadlineException());
         }
     }
 }

@@ -261,7 +261,11 @@ public final class ClusterDeclaration<C extends RunningCluster> {
     }
 
     private ExtensionContext outermostClass() {
-        ExtensionContext outermost = usedBy;
+        return outermostClass(usedBy);
+    }
+
+    static ExtensionContext outermostClass(ExtensionContext context) {
+        ExtensionContext outermost = context;
         while (outermost.getParent().flatMap(ExtensionContext::getTestClass).isPresent()) {
             outermost = outermost.getParent().orElseThrow();
         }

@@ -91,6 +91,7 @@ final class ClusterFields {
     /** Sets a field to null. */
     void clear(Field field, @Nullable Object instance) {
         try {
+            field.setAccessible(true);
             field.set(instance, null);
         } catch (IllegalAccessException e) {
             throw inaccessible(field, e);

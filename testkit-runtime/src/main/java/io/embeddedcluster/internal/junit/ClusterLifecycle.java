@@ -3,8 +3,10 @@ package io.embeddedcluster.internal.junit;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
 import java.lang.reflect.Method;
+import java.util.Optional;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Starts the cluster of a test before the test, and removes the faults of the test after it. */
-abstract class ClusterLifecycle extends FailureReports implements BeforeEachCallback, AfterEachCallback {
+abstract class ClusterLifecycle extends FailureReports
+        implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
     ClusterLifecycle(ClusterSystem<?, ?> system) {
         super(system);
@@ -65,16 +68,24 @@ abstract class ClusterLifecycle extends FailureReports implements BeforeEachCall
     public void interceptTestMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
-        followCluster(context);
-        test.proceed();
+        runTest(test, context);
     }
 
     @Override
     public void interceptTestTemplateMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
+        runTest(test, context);
+    }
+
+    private void runTest(Invocation<Void> test, ExtensionContext context) throws Throwable {
         followCluster(context);
-        test.proceed();
+        Optional<NestedRun> nested = NestedRun.of(context);
+        if (nested.isPresent()) {
+            nested.get().intercept(test, context);
+        } else {
+            test.proceed();
+        }
     }
 
     @Override
@@ -100,6 +111,12 @@ abstract class ClusterLifecycle extends FailureReports implements BeforeEachCall
                         .effects()
                         .unusedChecks()
                         .requireNoneOfThisThread());
+        ExploreSwitch.of(context).ifPresent(explorations -> explorations.add(context));
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        ExploreSwitch.of(context).ifPresent(explorations -> explorations.exploreAfter(context));
     }
 
     /** The tests of such a class can be the steps of one story, in which one step kills a node and a later step starts it. */

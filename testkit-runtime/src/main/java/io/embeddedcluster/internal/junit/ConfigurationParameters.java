@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.ExplorationSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,11 +24,8 @@ public final class ConfigurationParameters {
     /** The seed of the clusters of all systems, unless the parameter of a system has another seed. */
     static final String WORLD_SEED = "embeddedcluster.seed";
 
-    /** For how many seconds an exploration runs, unless its annotation says so. */
-    public static final String EXPLORE_SECONDS = "embeddedcluster.explore.seconds";
-
-    /** The part of an exploration that this JVM runs, as in {@code 2/8}. */
-    public static final String EXPLORE_SHARD = "embeddedcluster.explore.shard";
+    /** Whether the testkit explores each ordinary test that has a cluster. */
+    static final String EXPLORE = "embeddedcluster.explore";
 
     private final String prefix;
     private final String seed;
@@ -76,7 +74,7 @@ public final class ConfigurationParameters {
 
     private Set<String> names(Set<String> settingNames) {
         Set<String> names = new TreeSet<>(settingNames);
-        names.addAll(List.of(seed, EXPLORE_SECONDS, EXPLORE_SHARD));
+        names.addAll(List.of(seed, EXPLORE, ExplorationSpec.SECONDS, ExplorationSpec.SHARD));
         numbers.forEach(number -> names.add(prefix + number));
         return names;
     }

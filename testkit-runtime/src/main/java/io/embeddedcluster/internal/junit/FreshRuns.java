@@ -15,6 +15,14 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
 
     /** {@return why runs would not begin in a known state, or would not follow one another} */
     public Optional<String> obstacle() {
+        return sharedState()
+                .or(() -> Optional.of(
+                                "JUnit executes the runs in parallel (expected: @Execution(SAME_THREAD) on the method)")
+                        .filter(reason -> areParallel()));
+    }
+
+    /** {@return why runs would not begin in a known state} */
+    Optional<String> sharedState() {
         if (template.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS))) {
             return Optional.of("all runs use the same test instance (expected: Lifecycle.PER_METHOD)");
         }
@@ -22,12 +30,13 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
             return Optional.of("a static field or a @BeforeAll method has the cluster, so a rerun cannot get a new one"
                     + " (expected: only the test and its instance receive the cluster)");
         }
-        if (template.getExecutionMode() == ExecutionMode.CONCURRENT
-                && template.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
-                        .orElse(false)) {
-            return Optional.of("JUnit executes the runs in parallel (expected: @Execution(SAME_THREAD) on the method)");
-        }
         return Optional.empty();
+    }
+
+    boolean areParallel() {
+        return template.getExecutionMode() == ExecutionMode.CONCURRENT
+                && template.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
+                        .orElse(false);
     }
 
     /** Closes the clusters of the last run, if an owner other than JUnit keeps them. The next run gets clusters with this seed. */

@@ -29,6 +29,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,8 @@ public final class Ambush implements Moments.Listener {
     private final CountDownLatch released = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile @Nullable String story;
+    private volatile @Nullable Occurrence hit;
+    private volatile long firedMicros;
     private volatile OptionalLong overNanos = OptionalLong.empty();
     private volatile boolean isAnswerWithheld;
     private volatile boolean wasJudgedEarly;
@@ -73,6 +77,20 @@ public final class Ambush implements Moments.Listener {
      * @param call the number of the occurrence, from 1
      */
     public record Aim(String moment, int call, String hazard) {
+        /**
+         * Reads a text as {@link #toString} writes it.
+         *
+         * @throws IllegalArgumentException if the text has another form
+         */
+        public static Aim parse(String text) {
+            Matcher parts = Pattern.compile("(\\S+) at (.+), call (\\d{1,9})").matcher(text);
+            if (!parts.matches()) {
+                throw new IllegalArgumentException("fault: \"" + text
+                        + "\" (expected: a text such as \"lose-answer at INCR of key count, call 1\")");
+            }
+            return new Aim(parts.group(2), Integer.parseInt(parts.group(3)), parts.group(1));
+        }
+
         /** {@return an expression that injects the fault, if a variable {@code world} has the world} */
         public String code() {
             return "world.faults().at(\"" + moment + "\").onCall(" + call + ").inject(\"" + hazard + "\")";
@@ -129,8 +147,22 @@ public final class Ambush implements Moments.Listener {
         return Optional.ofNullable(story);
     }
 
+    /** {@return when the fault has come, on the clock of the world} */
+    public long firedMicros() {
+        return firedMicros;
+    }
+
+    Aim aim() {
+        return aim;
+    }
+
+    /** {@return the occurrence at which the fault has come} */
+    Optional<Occurrence> hit() {
+        return Optional.ofNullable(hit);
+    }
+
     /** {@return whether the fault has come between a request that has changed something and its answer} */
-    public boolean isAnswerWithheld() {
+    boolean isAnswerWithheld() {
         return isAnswerWithheld;
     }
 
@@ -158,16 +190,13 @@ public final class Ambush implements Moments.Listener {
         if (story != null || !occurrence.isOf(aim.moment())) {
             return Optional.empty();
         }
-        Optional<Hazard> found = (occurrence.isEffect()
-                        ? ofEffects
-                        : ofRequests.computeIfAbsent(occurrence.member(), Hazards::ofRequests))
-                .stream()
-                        .filter(hazard -> hazard.name().equals(aim.hazard())
-                                && hazard.apis().test(occurrence.request().api()))
-                        .findFirst()
-                        .filter(hazard -> hazard.side() == occurrence.side()
-                                && (occurrence.instance().isPresent()
-                                        || !hazard.traits().contains(Hazard.Trait.NEEDS_INSTANCE)));
+        Optional<Hazard> found = occurrence
+                .suitable(
+                        occurrence.isEffect()
+                                ? ofEffects
+                                : ofRequests.computeIfAbsent(occurrence.member(), Hazards::ofRequests))
+                .filter(hazard -> hazard.name().equals(aim.hazard()) && hazard.side() == occurrence.side())
+                .findFirst();
         if (found.isEmpty() || count.incrementAndGet() != aim.call() || !begin(found.get(), occurrence)) {
             return Optional.empty();
         }
@@ -191,6 +220,8 @@ public final class Ambush implements Moments.Listener {
                                 occurrence.instance().map(Instance::name).orElse(""));
         isAnswerWithheld =
                 !occurrence.isEffect() && hazard.side() == Hazard.Side.AFTER && occurrence.role() != RequestRole.READS;
+        hit = occurrence;
+        firedMicros = moments.members().get(0).engine().journal().nowMicros();
         story = told;
         occurrence.member().engine().record("fault-fired", told);
         // The thread must not join the group of an instance, whose threads a kill interrupts.
@@ -202,9 +233,10 @@ public final class Ambush implements Moments.Listener {
 
     private void act(Hazard hazard, Stage stage) {
         try {
-            int population = population();
+            boolean needsRecovery = !hazard.traits().contains(Hazard.Trait.LEAVES_NO_TRACE);
+            int population = needsRecovery ? population() : 0;
             hazard.action().ifPresent(action -> action.accept(stage));
-            if (!hazard.traits().contains(Hazard.Trait.LEAVES_NO_TRACE)) {
+            if (needsRecovery) {
                 stage.release();
                 stage.await(
                         RECOVERY_LIMIT,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -116,23 +117,33 @@ public final class Census implements Moments.Listener, AutoCloseable {
     }
 
     private List<Hazard> suitable(Tally tally, List<Hazard> all) {
-        Map<String, Hazard> byName = new LinkedHashMap<>();
-        all.stream()
-                .filter(hazard -> hazard.apis().test(tally.first.request().api()))
-                .forEach(hazard -> byName.putIfAbsent(hazard.name(), hazard));
-        return byName.values().stream()
-                .filter(hazard ->
-                        (tally.first.instance().isPresent() || !hazard.traits().contains(Hazard.Trait.NEEDS_INSTANCE))
-                                && !(isInput(tally.first) && hazard.traits().contains(Hazard.Trait.SPARES_INPUT)))
+        return tally.first
+                .suitable(all)
+                .filter(hazard -> !(isInput(tally.first) && hazard.traits().contains(Hazard.Trait.SPARES_INPUT)))
                 .toList();
     }
 
-    /** {@return whether the test itself seems to send the message: somebody receives such messages, but nobody had received anything before} */
+    /** {@return whether the test itself seems to send the message: a client receives such messages, but no client had received a message before} */
     private boolean isInput(Occurrence occurrence) {
         return occurrence.instance().isEmpty()
                 && occurrence.role() == RequestRole.SENDS
                 && occurrence.subjects().stream()
                         .anyMatch(subject -> sentFirst.contains(subject.name()) && received.contains(subject.name()));
+    }
+
+    /** {@return how often the servers have answered at a moment, if another run has the same number} */
+    public OptionalInt answerCount(String moment, Census other) {
+        int count = answerCount(moment);
+        return count > 0 && count == other.answerCount(moment) ? OptionalInt.of(count) : OptionalInt.empty();
+    }
+
+    private synchronized int answerCount(String moment) {
+        return Stream.of(widest, wide, bySubject)
+                .map(tallies -> tallies.get(moment))
+                .filter(Objects::nonNull)
+                .mapToInt(tally -> tally.counts.getOrDefault(Hazard.Side.AFTER, 0))
+                .findFirst()
+                .orElse(0);
     }
 
     /** {@return the topics and queues from which a client has received messages} */

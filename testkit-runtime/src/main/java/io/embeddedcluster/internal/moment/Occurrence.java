@@ -6,9 +6,12 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.RequestRole;
 import io.embeddedcluster.world.Instance;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One request, response, message or effect, on one side of its moment.
@@ -75,18 +78,38 @@ record Occurrence(
                 .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + general(request.clientId()));
     }
 
-    private static String general(String name) {
+    static String general(String name) {
         String text = GENERATED.matcher(name).replaceAll("#").replaceAll("[\\p{Cntrl}\"\\\\]", "?");
         return text.substring(0, Math.min(text.length(), MOST_NAME_CHARS));
     }
 
     /** {@return this occurrence in words, as in {@code OFFSET_COMMIT of group shipping by shipper-1 (call 2)}} */
     String describe(long number) {
-        String about = subjects().stream()
-                .map(subject -> isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + subject.name())
-                .findFirst()
-                .orElse("");
-        String who = instance.map(Instance::name).orElse(request.clientId());
-        return request.api() + about + (who.isEmpty() ? "" : " by " + who) + " (call " + number + ")";
+        return describeWithoutActor() + who().map(name -> " by " + name).orElse("") + " (call " + number + ")";
+    }
+
+    String describeWithoutActor() {
+        return request.api()
+                + subjects().stream()
+                        .map(subject ->
+                                isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + subject.name())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** {@return the name of the instance, or else the id of the client} */
+    Optional<String> who() {
+        return instance.map(Instance::name)
+                .or(() -> Optional.of(request.clientId()).filter(id -> !id.isEmpty()));
+    }
+
+    /** {@return the first of these hazards with each name, if it can come at this moment} A hazard of a system stands before the common hazard. */
+    Stream<Hazard> suitable(List<Hazard> hazards) {
+        return hazards.stream()
+                .filter(hazard -> hazard.apis().test(request.api()))
+                .collect(Collectors.toMap(Hazard::name, hazard -> hazard, (first, next) -> first, LinkedHashMap::new))
+                .values()
+                .stream()
+                .filter(hazard -> instance.isPresent() || !hazard.traits().contains(Hazard.Trait.NEEDS_INSTANCE));
     }
 }

@@ -40,6 +40,12 @@ public record Report(String title, String failure, long beginMicros) {
         out.write(bytes("</script>\n"));
     }
 
+    /** Gives a written page a tab with the summary of an exploration. */
+    public static void appendExploration(String summary, OutputStream out) throws IOException {
+        out.write(bytes("<script type=\"text/plain\" class=\"exploration\">"
+                + Base64.getEncoder().encodeToString(bytes(summary)) + "</script>\n"));
+    }
+
     /** Replaces each reference to a file by an element with the content of this file. */
     private static String inline(String page, Pattern reference, String element) {
         return reference

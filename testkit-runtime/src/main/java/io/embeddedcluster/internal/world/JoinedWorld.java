@@ -132,7 +132,7 @@ public final class JoinedWorld implements World {
 
     @Override
     public Application process(String name, int instanceCount, ProcessBuilder command) {
-        return application(name, instanceCount, instance -> new InstanceProcess(command, instance));
+        return application(name, instanceCount, instance -> new InstanceProcess(command, instance, this::effects));
     }
 
     private void add(RunningCluster member) {

@@ -1,6 +1,6 @@
 package io.embeddedcluster.world.junit;
 
-import io.embeddedcluster.internal.junit.explore.ExploreTemplate;
+import io.embeddedcluster.internal.junit.ExploreTemplate;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.jar.Attributes;

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,10 +31,17 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean isChaos;
 
     @Option(
+            names = "--explore",
+            description =
+                    "Let the testkit find the bug of a small application instead, and then try the corrected application.")
+    private boolean isExploring;
+
+    @Option(
             names = "--seconds",
             paramLabel = "<n>",
             defaultValue = "20",
-            description = "How long the faults of --chaos last, 20 by default.")
+            description =
+                    "How long the faults of --chaos last, or how long --explore tries the corrected application; 20 by default.")
     private int seconds;
 
     @Option(
@@ -63,6 +71,21 @@ public final class DemoCommand implements Callable<Integer> {
         }
         if (seconds < 1) {
             throw new ParameterException(spec.commandLine(), "--seconds: " + seconds + " (expected: at least 1)");
+        }
+        if (isExploring) {
+            if (Stream.of("--chaos", "--kills", "--report")
+                    .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--explore with --chaos, --kills or --report (expected: only --seconds and --seed)");
+            }
+            return new ExploreDemo(
+                                    Duration.ofSeconds(seconds),
+                                    seed,
+                                    spec.commandLine().getOut())
+                            .run()
+                    ? 0
+                    : 1;
         }
         Optional<Duration> storm = isChaos ? Optional.of(Duration.ofSeconds(seconds)) : Optional.empty();
         Optional<ReportFile> page = Optional.ofNullable(reportFile).map(file -> new ReportFile("--report", file));

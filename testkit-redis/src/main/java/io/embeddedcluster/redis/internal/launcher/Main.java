@@ -1,6 +1,8 @@
 package io.embeddedcluster.redis.internal.launcher;
 
+import io.embeddedcluster.internal.command.MergeCommand;
 import io.embeddedcluster.internal.command.ProgramOptions;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -9,7 +11,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "testkit-redis",
         description = "Runs Redis servers in one process, for tests in any language.",
-        subcommands = StartCommand.class)
+        subcommands = {StartCommand.class, ExploreCommand.class, MergeCommand.class})
 public final class Main {
 
     @Option(
@@ -24,6 +26,10 @@ public final class Main {
 
     /** Runs the command, and exits with its status: 0 for success, 1 for a failure, 2 for wrong arguments. */
     public static void main(String... arguments) {
-        System.exit(ProgramOptions.commandLine(new Main()).execute(arguments));
+        System.exit(commandLine().execute(arguments));
+    }
+
+    static CommandLine commandLine() {
+        return ProgramOptions.commandLine(new Main());
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit.chaos;
 
+import io.embeddedcluster.internal.junit.Symptom;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.junit.Symptom;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.embeddedcluster.internal.junit.chaos;
 
+import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.FreshRuns;
-import io.embeddedcluster.internal.junit.Note;
+import io.embeddedcluster.internal.junit.Symptom;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
 import java.util.HashMap;

@@ -31,6 +31,7 @@ public enum Row {
     NEXT_RECORD_TLS,
     RATES_TLS,
     HISTORY,
+    EXPLORED_RUN,
     ROUND_TRIP,
     ROUND_TRIP_AMONG_1000,
     GROUP_JOIN,
@@ -59,7 +60,7 @@ public enum Row {
             case START -> true;
             // These rows would not see servers outside of the JVM.
             case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> peer != Peer.REDIS_PROCESSES && peer != Peer.REDIS_PROCESS;
-            case PROGRAM, HISTORY -> peer == Peer.TESTKIT;
+            case PROGRAM, HISTORY, EXPLORED_RUN -> peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
             case FIRST_RECORD,
@@ -125,6 +126,7 @@ public enum Row {
             case NEXT_RECORD_TLS -> new NextRecord();
             case RATES_TLS -> new Rates(1_024, 100_000, Transport.TLS);
             case HISTORY -> new HistoryCost();
+            case EXPLORED_RUN -> new ExploredRun();
             case ROUND_TRIP -> new RoundTrip(0);
             case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
             case GROUP_JOIN -> new GroupJoin();

@@ -1,0 +1,88 @@
+package io.embeddedcluster.corpus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.corpus.Ledger.Measure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Judges the sums of the {@link Ledger} after {@link CorpusTest} has run. With {@code -Dcorpus.rewrite}, it writes them into the page of the benchmark. */
+@Tag("soak")
+class CorpusFiguresTest {
+
+    private static final Path PAGE = Path.of("..", "verification", "testkit-benchmarks", "README.md");
+    private static final int QUICK_SECONDS = 10;
+
+    private final List<Class<?>> entries = CorpusTest.entries();
+
+    private List<List<String>> measured(Measure measure) {
+        return entries.stream()
+                .map(entry -> Ledger.tries(entry, measure))
+                .filter(tries -> !tries.isEmpty())
+                .toList();
+    }
+
+    private long count(Measure measure, Predicate<List<String>> counts) {
+        return measured(measure).stream().filter(counts).count();
+    }
+
+    private static boolean isFound(List<String> seconds) {
+        return !seconds.contains("no");
+    }
+
+    private static boolean isUsual(List<String> tries) {
+        return Collections.frequency(tries, "yes") * 10 >= tries.size() * 9;
+    }
+
+    private String row(String title, Measure measure, Predicate<List<String>> counts) {
+        int tries = measured(measure).stream().mapToInt(List::size).min().orElse(0);
+        return "| " + title + " | " + count(measure, counts) + " of "
+                + measured(measure).size() + " | " + tries + " |\n";
+    }
+
+    @Test
+    void mostBugsAreFoundAndRepeatedAndNoTwinIsBlamed() throws IOException {
+        String table = "Measured on " + LocalDate.now(ZoneOffset.UTC) + ", with "
+                + Runtime.getRuntime().availableProcessors()
+                + " cores.\n\n| | Applications | Tries of each |\n|---|--:|--:|\n"
+                + row("`@ExploreTest` finds the bug", Measure.FIND, CorpusFiguresTest::isFound)
+                + row(
+                        "it does so within " + QUICK_SECONDS + " s",
+                        Measure.FIND,
+                        seconds -> isFound(seconds) && Integer.parseInt(seconds.get(0)) < QUICK_SECONDS)
+                + row("a default `@ChaosTest` fails", Measure.CHAOS_FAILS, CorpusFiguresTest::isUsual)
+                + row("the corrected twin always passes", Measure.TWIN_PASSES, tries -> !tries.contains("no"))
+                + row("the printed code fails in 90 % of its runs", Measure.CODE_FAILS, CorpusFiguresTest::isUsual)
+                + row(
+                        "the printed code fails on real servers",
+                        Measure.CODE_FAILS_ON_REAL_SERVERS,
+                        CorpusFiguresTest::isUsual);
+        System.out.println(table);
+        if (System.getProperty("corpus.rewrite") != null) {
+            Files.writeString(
+                    PAGE,
+                    Files.readString(PAGE)
+                            .replaceFirst(
+                                    "(?s)(?<=<!-- corpus -->\n).*(?=<!-- end of corpus -->)",
+                                    Matcher.quoteReplacement(table)));
+        }
+
+        long foundCount = count(Measure.FIND, CorpusFiguresTest::isFound);
+        assertThat(foundCount * 10).as(table).isGreaterThanOrEqualTo(entries.size() * 9L);
+        assertThat(count(Measure.CODE_FAILS, CorpusFiguresTest::isUsual) * 10)
+                .as(table)
+                .isGreaterThanOrEqualTo(foundCount * 8);
+        assertThat(count(Measure.TWIN_PASSES, tries -> !tries.contains("no")))
+                .as(table)
+                .isEqualTo(entries.size());
+    }
+}

@@ -1,0 +1,60 @@
+package io.embeddedcluster.corpus;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the results of the corpus in files, so that several JVMs can share the work. Each measure of each entry has one file. */
+final class Ledger {
+
+    private static final Path FOLDER = Path.of("target", "corpus");
+
+    /** The first line of a file has one word for each try. The other lines explain the tries. */
+    enum Measure {
+        /** The seconds until the find, or {@code no}. */
+        FIND,
+        /** As all further measures: {@code yes} or {@code no}. */
+        TWIN_PASSES,
+        CODE_FAILS,
+        CODE_FAILS_ON_REAL_SERVERS,
+        CHAOS_FAILS
+    }
+
+    private Ledger() {}
+
+    private static Path file(Class<?> entry, Measure measure) {
+        return FOLDER.resolve(entry.getSimpleName() + "." + measure.name().toLowerCase(Locale.ROOT) + ".txt");
+    }
+
+    static void write(Class<?> entry, Measure measure, List<String> tries, List<String> explanations)
+            throws IOException {
+        Files.createDirectories(FOLDER);
+        Files.write(
+                file(entry, measure),
+                Stream.concat(Stream.of(String.join(" ", tries)), explanations.stream())
+                        .toList());
+    }
+
+    /** {@return the whole file; empty if this measure has not run} */
+    static Optional<String> text(Class<?> entry, Measure measure) {
+        try {
+            return Files.exists(file(entry, measure))
+                    ? Optional.of(Files.readString(file(entry, measure)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static List<String> tries(Class<?> entry, Measure measure) {
+        return text(entry, measure).stream()
+                .flatMap(text -> text.lines().limit(1))
+                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .toList();
+    }
+}

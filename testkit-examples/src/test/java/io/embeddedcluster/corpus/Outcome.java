@@ -1,0 +1,57 @@
+package io.embeddedcluster.corpus;
+
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** How one execution of an entry has ended. */
+record Outcome(EngineExecutionResults results) {
+
+    static Outcome of(Class<?> entry, Variant variant, Map<String, String> parameters) {
+        return new Outcome(EngineTestKit.engine("junit-jupiter")
+                .configurationParameter(Entry.VARIANT, variant.name())
+                .configurationParameters(parameters)
+                .selectors(selectClass(entry))
+                .execute());
+    }
+
+    List<Throwable> failures() {
+        return results.allEvents().failed().stream()
+                .map(event -> event.getRequiredPayload(TestExecutionResult.class)
+                        .getThrowable()
+                        .orElseThrow())
+                .toList();
+    }
+
+    /** {@return whether the faults of a {@link PlainRun} have come, and the test has failed} */
+    boolean hasFailedUnderItsFaults() {
+        return !failures().isEmpty()
+                && results.allEvents().reportingEntryPublished().stream()
+                        .anyMatch(event -> "true"
+                                .equals(event.getRequiredPayload(ReportEntry.class)
+                                        .getKeyValuePairs()
+                                        .get(PlainRun.CODE)));
+    }
+
+    /** {@return whether a run of a {@link DefaultChaos} has failed; a test that is too short for any fault has another failure} */
+    boolean hasFailedInChaos() {
+        return failures().stream()
+                .flatMap(failure -> Stream.of(failure.getSuppressed()))
+                .anyMatch(note -> String.valueOf(note.getMessage()).contains("@ChaosTest(seed = "));
+    }
+
+    /** {@return the beginning of each reason why a run has failed or was aborted} */
+    List<String> reasons() {
+        return results.allEvents().finished().stream()
+                .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
+                .map(reason -> reason.toString().strip().replaceAll("\\s+", " "))
+                .map(line -> line.substring(0, Math.min(line.length(), 300)))
+                .toList();
+    }
+}

@@ -1,0 +1,125 @@
+package io.embeddedcluster.redis.junit;
+
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.failures;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summaries;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.junit.ExploreTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
+import redis.clients.jedis.RedisClient;
+
+/** The setting that explores ordinary tests. */
+@Timeout(300)
+@Tag("slow")
+class ExploreSwitchTest {
+
+    private static final String ON = "embeddedcluster.explore=true";
+    private static final String BRIEFLY = "embeddedcluster.explore.seconds=1";
+
+    @Test
+    void testsRunAsUsualAndAreExploredAfterTheirClass() {
+        EngineExecutionResults results = run(ShopTestCase.class, ON, BRIEFLY);
+
+        results.testEvents()
+                .assertStatistics(tests -> tests.succeeded(3).failed(0).aborted(0));
+        assertThat(failures(results)).singleElement().satisfies(failure -> {
+            assertThat(failure).hasMessageContaining("\nFault: just after INCR of key count (call 1), ");
+            assertThat(failure.getSuppressed())
+                    .anyMatch(note -> note.getMessage().contains("ShopTestCase#aCounts has found this failure"));
+        });
+        assertThat(summaries(results))
+                .satisfiesExactly(
+                        summary -> assertThat(summary).contains("#aCounts: ", "  failed: lose-answer [1]"),
+                        summary -> assertThat(summary)
+                                .contains(
+                                        "#bNeedsTheFirstTest: not explored, because the test cannot be repeated from a known state",
+                                        "but was: null"),
+                        summary -> assertThat(summary)
+                                .contains("#cIsIdle: not explored, because the test has no moment for a fault"));
+    }
+
+    @Test
+    void nothingIsExploredWithoutTheSetting() {
+        EngineExecutionResults results = run(ShopTestCase.class);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(summaries(results)).isEmpty();
+    }
+
+    @EmbeddedRedis(cluster = false)
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class ShopTestCase {
+        @RedisResource
+        private static RedisCluster redis;
+
+        @Test
+        void aCounts() {
+            counts(redis);
+        }
+
+        @Test
+        void bNeedsTheFirstTest(RedisClient client) {
+            assertThat(client.get("count")).isEqualTo("1");
+        }
+
+        @Test
+        void cIsIdle() {
+            assertThat(redis.nodes()).hasSize(1);
+        }
+    }
+
+    @Test
+    void eachInvocationIsExploredAlsoIfOnlyTheMethodHasACluster() {
+        EngineExecutionResults results = run(MixedTestCase.class, ON, BRIEFLY);
+
+        assertThat(failures(results)).singleElement().asString().contains("always fails");
+        assertThat(summaries(results))
+                .map(summary -> summary.lines().findFirst().orElseThrow().replaceAll(".*#|: \\d+ cases.*", ""))
+                .containsExactlyInAnyOrder(
+                        "adds[1]",
+                        "adds[2]",
+                        "explores",
+                        "fails: not explored, because the test has not passed as an ordinary test");
+    }
+
+    static class MixedTestCase {
+        @RepeatedTest(2)
+        @EmbeddedRedis(cluster = false)
+        void adds(RedisCluster redis) {
+            retrying(redis, client -> assertThat(client.sadd("cart", "coat")).isLessThan(2));
+        }
+
+        @ExploreTest
+        @EmbeddedRedis(cluster = false)
+        void explores(RedisCluster redis) {
+            adds(redis);
+        }
+
+        @Test
+        @EmbeddedRedis(cluster = false)
+        void fails() {
+            throw new AssertionError("always fails");
+        }
+    }
+
+    @Test
+    void wrongSettingsAreRefused() {
+        assertThat(failures(run(ShopTestCase.class, "embeddedcluster.explore=yes"))
+                        .get(0))
+                .hasMessage("embeddedcluster.explore: yes (expected: true or false)");
+        assertThat(failures(run(ShopTestCase.class, ON, "embeddedcluster.explore.shard=0/2"))
+                        .get(0))
+                .hasMessageContaining("shard: 0/2 (expected: ");
+    }
+}

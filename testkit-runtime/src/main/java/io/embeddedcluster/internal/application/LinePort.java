@@ -1,0 +1,96 @@
+package io.embeddedcluster.internal.application;
+
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/** A port on 127.0.0.1 at which another process sends lines, and gets one line for each. Threading: one thread for each connection. */
+public final class LinePort implements AutoCloseable {
+
+    /** The key under which a process gets the address at which it reports its effects. */
+    public static final String EFFECTS_KEY = "effects.address";
+
+    private static final int MOST_CONNECTIONS = 256;
+
+    private final ServerSocket port = new ServerSocket(0, MOST_CONNECTIONS, InetAddress.getByName(LiveNodes.ADDRESS));
+    private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+    private final UnaryOperator<String> answers;
+
+    /** Opens the port. Its threads belong to the thread group of the caller. */
+    public LinePort(UnaryOperator<String> answers) throws IOException {
+        this.answers = answers;
+        start(this::accept);
+    }
+
+    /** {@return the address as {@code host:port}} */
+    public String address() {
+        return LiveNodes.ADDRESS + ":" + port.getLocalPort();
+    }
+
+    private static void start(Runnable work) {
+        Thread thread = new Thread(work, "embedded-cluster-effects");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void accept() {
+        try {
+            while (!port.isClosed()) {
+                Socket connection = port.accept();
+                connections.add(connection);
+                if (port.isClosed() || connections.size() > MOST_CONNECTIONS) {
+                    end(connection);
+                } else {
+                    start(() -> serve(connection));
+                }
+            }
+        } catch (IOException isClosed) {
+            // The port is closed.
+        }
+    }
+
+    private void serve(Socket connection) {
+        try {
+            connection.setTcpNoDelay(true);
+            Reader in = new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+            for (String line = Lines.read(in); line != null; line = Lines.read(in)) {
+                String answer =
+                        line.length() > Lines.MOST_CHARS ? "error " + Lines.TOO_LONG : answers.apply(line.strip());
+                connection.getOutputStream().write((answer + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (IOException isGone) {
+            // The other process has ended, or the port is closed.
+        } finally {
+            end(connection);
+        }
+    }
+
+    private void end(Socket connection) {
+        connections.remove(connection);
+        closeQuietly(connection);
+    }
+
+    private static void closeQuietly(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException isClosedAnyway) {
+            // No data is lost, because each answer was written before.
+        }
+    }
+
+    @Override
+    public void close() {
+        closeQuietly(port);
+        connections.forEach(this::end);
+    }
+}

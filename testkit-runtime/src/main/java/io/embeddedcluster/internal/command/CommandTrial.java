@@ -1,0 +1,98 @@
+package io.embeddedcluster.internal.command;
+
+import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.application.LinePort;
+import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One execution of a test in any language. It gets the addresses of the clusters in its environment. Threading: the thread of the run. */
+final class CommandTrial implements Trial {
+
+    /** A timeout after so much silence is the timeout of the test's own wait, and not the error of a fault. */
+    private static final Duration STALL = Duration.ofSeconds(8);
+
+    private final LaunchedWorld launched;
+    private final List<String> addresses;
+    private final List<String> command;
+    private volatile Optional<CheckFailedError> failedCheck = Optional.empty();
+
+    CommandTrial(LaunchedWorld launched, List<String> links, List<String> command) {
+        this.launched = launched;
+        this.addresses = launched.openLinks(links);
+        this.command = command;
+    }
+
+    @Override
+    public JoinedWorld world() {
+        return launched.world();
+    }
+
+    @Override
+    public void proceed() throws Throwable {
+        Path file = Files.createTempFile("embedded-cluster-", ".out");
+        try {
+            int status = run(ProcessBuilder.Redirect.to(file.toFile()));
+            if (status != 0) {
+                boolean hasStalled = world().moments().sinceProgress().compareTo(STALL) >= 0;
+                throw failedCheck.isPresent()
+                        ? failedCheck.get()
+                        : CommandOutput.read(file).failure(status, hasStalled);
+            }
+        } finally {
+            // Windows refuses to delete the file while a killed child still has it.
+            if (!file.toFile().delete()) {
+                file.toFile().deleteOnExit();
+            }
+        }
+    }
+
+    /** {@return the exit status of the command} */
+    int run(ProcessBuilder.Redirect output) throws IOException, InterruptedException {
+        CommandTable effects = new CommandTable("command");
+        new EffectCommands(world()).addTo(effects);
+        try (LinePort port = new LinePort(
+                        line -> Answer.of(() -> obey(effects, line)).line());
+                TestProcess process = new TestProcess(
+                        command,
+                        Stream.concat(addresses.stream(), Stream.of(LinePort.EFFECTS_KEY + "=" + port.address()))
+                                .toList(),
+                        output)) {
+            return process.awaitEnd();
+        }
+    }
+
+    private String obey(CommandTable effects, String line) {
+        try {
+            return effects.run(line);
+        } catch (CheckFailedError failure) {
+            failedCheck = Optional.of(failure);
+            throw failure;
+        }
+    }
+
+    @Override
+    public String symptom(Throwable failure) {
+        return failure instanceof CheckFailedError check
+                ? check.result().anomalies().stream()
+                        .map(Anomaly::name)
+                        .findFirst()
+                        .orElse("")
+                : String.valueOf(failure.getMessage()).replaceAll("\\d+", "#");
+    }
+
+    @Override
+    public String repetition(List<Ambush.Aim> aims, boolean needsCheck) {
+        return "To repeat it, add this to the options of explore:\n\n"
+                + aims.stream().map(aim -> "--fault \"" + aim + "\"").collect(Collectors.joining(" "));
+    }
+}

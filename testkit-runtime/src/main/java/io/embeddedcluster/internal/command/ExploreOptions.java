@@ -1,0 +1,170 @@
+package io.embeddedcluster.internal.command;
+
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.Exploration;
+import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.Explored;
+import io.embeddedcluster.internal.explore.Shard;
+import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.world.World;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** The options and the work of the command {@code explore}, which the stand-alone program of each system has. */
+public final class ExploreOptions {
+
+    /** Explains the command to the user. */
+    public static final String DESCRIPTION =
+            "Runs a test in any language again and again, each time with new clusters and another fault. The command of the test follows"
+                    + " after --, and gets the addresses in its environment, as in BOOTSTRAP_SERVERS and REDIS_NODES. Exits with 1 if the test shows a bug.";
+
+    private static final int MOST_PARALLEL = 64;
+
+    @Mixin
+    private WorldOptions ofWorld = new WorldOptions();
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "<n>",
+            scope = ScopeType.INHERIT,
+            description = "After this time, no further case begins; 60 by default.")
+    private @Nullable String seconds;
+
+    @Option(
+            names = "--shard",
+            paramLabel = "<n/count>",
+            scope = ScopeType.INHERIT,
+            description = "Run only one part of the cases, as in 2/8.")
+    private @Nullable String shard;
+
+    @Option(
+            names = "--except",
+            paramLabel = "<name>",
+            scope = ScopeType.INHERIT,
+            description = "A part of the name of faults or moments to leave out; repeatable.")
+    private List<String> except = new ArrayList<>();
+
+    @Option(
+            names = "--parallel",
+            paramLabel = "<n>",
+            scope = ScopeType.INHERIT,
+            description =
+                    "How many runs can work at the same time, 1 by default. The runs must share no file and no port.")
+    private int parallelism = 1;
+
+    @Option(
+            names = "--results",
+            paramLabel = "<folder>",
+            scope = ScopeType.INHERIT,
+            description = "Folder for the page and the file for tools; exploration by default.")
+    private Path results = Path.of("exploration");
+
+    @Option(
+            names = "--fault",
+            paramLabel = "<text>",
+            scope = ScopeType.INHERIT,
+            description = "Run the test only once, with this fault, as a find prints it; repeatable.")
+    private List<String> faults = new ArrayList<>();
+
+    @Parameters(paramLabel = "<command>", scope = ScopeType.INHERIT, description = "The command that runs the test.")
+    private List<String> command = new ArrayList<>();
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec spec;
+
+    /** {@return the exit status of the program, after it has explored the test} */
+    public int run(List<LaunchedSystem> systems) throws IOException, InterruptedException {
+        CommandLine program = Objects.requireNonNull(spec).commandLine();
+        ExplorationSpec exploration;
+        List<Ambush.Aim> aims;
+        try {
+            exploration = exploration();
+            aims = faults.stream().map(Ambush.Aim::parse).toList();
+        } catch (IllegalArgumentException misuse) {
+            throw new CommandLine.ParameterException(program, misuse.getMessage());
+        }
+        return aims.isEmpty() ? explore(systems, exploration, program.getOut()) : repeat(systems, aims);
+    }
+
+    private ExplorationSpec exploration() {
+        if (command.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "there is no test (expected: its command at the end, as in: explore -- npm test)");
+        }
+        if (parallelism < 1 || parallelism > MOST_PARALLEL) {
+            throw new IllegalArgumentException(
+                    "--parallel: " + parallelism + " (expected: 1 to " + MOST_PARALLEL + ")");
+        }
+        return new ExplorationSpec(
+                String.join(" ", command),
+                ExplorationSpec.limit(Optional.ofNullable(seconds)
+                        .or(() -> JvmSettings.value(ExplorationSpec.SECONDS))
+                        .orElse(ExplorationSpec.DEFAULT_SECONDS)),
+                ofWorld.seed,
+                except,
+                Optional.ofNullable(shard)
+                        .or(() -> JvmSettings.value(ExplorationSpec.SHARD))
+                        .map(Shard::parse)
+                        .orElse(Shard.WHOLE),
+                parallelism);
+    }
+
+    private int explore(List<LaunchedSystem> systems, ExplorationSpec exploration, PrintWriter out) {
+        if (Files.exists(results) && !Files.isDirectory(results)) {
+            throw new IllegalArgumentException("--results: " + results + " (expected: a folder, not a file)");
+        }
+        ProgramRuns runs = new ProgramRuns(systems, world -> new CommandTrial(world, ofWorld.links, command), out);
+        Optional<Explored> explored = Exploration.run(exploration, runs);
+        explored.ifPresent(result -> result.write(ending -> Files.createDirectories(results)
+                        .resolve(fileName(exploration.test()) + ending)
+                        .toAbsolutePath())
+                .lines()
+                .forEach(out::println));
+        out.flush();
+        return runs.hasFailed() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+    }
+
+    /** The hash keeps two commands apart that differ only in signs, or only at their ends. */
+    private static String fileName(String test) {
+        String words = test.replaceAll("\\W+", "-");
+        return words.substring(0, Math.min(words.length(), 60)) + "-" + Integer.toHexString(test.hashCode());
+    }
+
+    private int repeat(List<LaunchedSystem> systems, List<Ambush.Aim> aims) throws IOException, InterruptedException {
+        try (LaunchedWorld launched = LaunchedWorld.start(systems, ofWorld.seed, true)) {
+            CommandTrial trial = new CommandTrial(launched, ofWorld.links, command);
+            World world = trial.world();
+            List<Fault> injected = aims.stream()
+                    .map(aim ->
+                            world.faults().at(aim.moment()).onCall(aim.call()).inject(aim.hazard()))
+                    .toList();
+            int status = trial.run(ProcessBuilder.Redirect.INHERIT);
+            injected.forEach(Fault::close);
+            if (injected.stream().anyMatch(fault -> fault.timesFired() == 0)) {
+                throw new IllegalStateException("the test has not reached the moment of each fault in " + aims
+                        + " (expected: a text that a find has printed)");
+            }
+            world.await().isRecovered();
+            world.check();
+            return status == 0 ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+        } catch (CheckFailedError failure) {
+            throw new IllegalStateException(failure.getMessage(), failure);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.embeddedcluster.internal.command;
+
+import io.embeddedcluster.internal.explore.Merger;
+import io.embeddedcluster.internal.explore.Summary;
+import io.embeddedcluster.internal.explore.SummaryFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command that joins the results of the jobs of a pipeline. */
+@Command(
+        name = "merge",
+        description =
+                "Joins the results of explorations, and prints one summary for each test. Exits with 1 if a test has shown a bug, or if a shard is missing.")
+public final class MergeCommand implements Callable<Integer> {
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "<path>",
+            description = "Files that end in " + SummaryFile.ENDING + ", or folders with such files.")
+    private List<Path> paths = new ArrayList<>();
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        Set<Path> files = new TreeSet<>();
+        for (Path path : paths) {
+            files.addAll(filesAt(path));
+        }
+        List<Summary> parts = new ArrayList<>();
+        for (Path file : files) {
+            parts.add(SummaryFile.read(file));
+        }
+        List<Summary> merged = Merger.merge(parts);
+        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        merged.forEach(summary -> summary.text().lines().forEach(out::println));
+        out.flush();
+        return merged.stream().anyMatch(Summary::hasFinds) ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+    }
+
+    private static List<Path> filesAt(Path path) throws IOException {
+        if (Files.isRegularFile(path)) {
+            return List.of(path.toRealPath());
+        }
+        try (Stream<Path> all = Files.isDirectory(path) ? Files.walk(path.toRealPath()) : Stream.empty()) {
+            List<Path> files = all.filter(file -> file.toString().endsWith(SummaryFile.ENDING))
+                    .toList();
+            if (files.isEmpty()) {
+                throw new IllegalArgumentException(path + " (expected: a file that ends in " + SummaryFile.ENDING
+                        + ", or a folder with such files)");
+            }
+            return files;
+        }
+    }
+}

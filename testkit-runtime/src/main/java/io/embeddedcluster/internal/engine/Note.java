@@ -1,0 +1,12 @@
+package io.embeddedcluster.internal.engine;
+
+/** A line below the stack trace of a failure. It has no stack trace of its own. */
+public final class Note extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Makes the line. */
+    public Note(String text) {
+        super(text, null, false, false);
+    }
+}

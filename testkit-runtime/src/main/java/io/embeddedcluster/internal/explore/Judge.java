@@ -1,0 +1,89 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.effect.CauseCheck;
+import io.embeddedcluster.internal.engine.DeadlineException;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.Moments;
+import io.embeddedcluster.world.ClusterStateException;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Decides whether the failure of a run with faults can be a bug of the application. In doubt, the failure does not count. */
+record Judge(Moments moments, List<Ambush> fired) {
+
+    /** A client can need this long to connect again. */
+    private static final Duration AFTERMATH = Duration.ofMillis(2_500);
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    /** No client library reports a fault with these exceptions. */
+    private static final List<Class<?>> BUGS = List.of(
+            NullPointerException.class,
+            IndexOutOfBoundsException.class,
+            ClassCastException.class,
+            ArithmeticException.class,
+            NoSuchElementException.class,
+            ConcurrentModificationException.class);
+
+    /** {@return {@link Result#FOUND}, or the reason why the failure does not count} The faults and the instances must still be there. */
+    Result of(Throwable failure) {
+        List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(20)
+                .toList();
+        if (failure instanceof NoProgressError) {
+            return Result.FOUND;
+        }
+        if (failure instanceof CheckFailedError check) {
+            boolean onlyMisses = check.result().anomalies().stream()
+                    .allMatch(anomaly -> anomaly.name().equals(CauseCheck.MISSING));
+            return onlyMisses && mayHaveClosedItsApplication() && fired.stream().anyMatch(Ambush::wasJudgedEarly)
+                    ? Result.JUDGED_EARLY
+                    : Result.FOUND;
+        }
+        if (isWait(failure) || chain.stream().allMatch(AssertionError.class::isInstance)) {
+            return goesOn() ? Result.JUDGED_EARLY : Result.FOUND;
+        }
+        if (failure instanceof ClusterStateException) {
+            return Result.UNKNOWN;
+        }
+        return BUGS.stream().anyMatch(bug -> bug.isInstance(chain.get(chain.size() - 1))) && !goesOn()
+                ? Result.FOUND
+                : Result.REACHED_THE_TEST;
+    }
+
+    /** {@return whether a wait of the testkit or of Awaitility has ended in vain} */
+    static boolean isWait(Throwable failure) {
+        return failure.getCause() instanceof DeadlineException
+                || failure.getClass().getSimpleName().equals("ConditionTimeoutException");
+    }
+
+    /** {@return whether the application has not done what the test waited for} */
+    static boolean isStall(Throwable failure) {
+        return failure instanceof NoProgressError || isWait(failure);
+    }
+
+    /** The world closes its instances only after this judgement. A test closes any other application itself. */
+    private boolean mayHaveClosedItsApplication() {
+        return moments.applications().isEmpty();
+    }
+
+    /** {@return whether the application does more work after the failure, or might have done} */
+    private boolean goesOn() {
+        if (mayHaveClosedItsApplication() && fired.stream().anyMatch(Ambush::isLasting)) {
+            return true;
+        }
+        long before = moments.progressCount();
+        Polling.await(
+                "the application is silent",
+                LIMIT,
+                () -> moments.progressCount() > before
+                        || fired.stream().allMatch(fault -> fault.silence().compareTo(AFTERMATH) >= 0));
+        return moments.progressCount() > before;
+    }
+}

@@ -1,0 +1,55 @@
+package io.embeddedcluster.internal.explore;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Joins the summaries that the jobs of a pipeline have written for the parts of their explorations. */
+public final class Merger {
+
+    private Merger() {}
+
+    /**
+     * Returns one summary for each test. Its time is the time of the slowest part.
+     *
+     * @throws IllegalArgumentException if a part of a test is missing or comes twice, or if the jobs disagree about the number of parts
+     */
+    public static List<Summary> merge(List<Summary> parts) {
+        return parts.stream()
+                .sorted(Comparator.comparingInt(part -> part.shard().number()))
+                .collect(Collectors.groupingBy(Summary::test, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(Merger::ofOneTest)
+                .toList();
+    }
+
+    private static Summary ofOneTest(List<Summary> parts) {
+        Summary first = parts.get(0);
+        List<Shard> given = parts.stream().map(Summary::shard).toList();
+        int count = first.shard().count();
+        if (!given.equals(IntStream.rangeClosed(1, count)
+                .mapToObj(number -> new Shard(number, count))
+                .toList())) {
+            throw new IllegalArgumentException(first.test() + " has the shards " + given
+                    + " (expected: each shard from 1/" + count + " to " + count + "/" + count + " once)");
+        }
+        List<Summary> hindered =
+                parts.stream().filter(part -> !part.obstacle().isEmpty()).toList();
+        if (!hindered.isEmpty() && hindered.size() < count) {
+            throw new IllegalArgumentException(first.test() + " was not explored in shard "
+                    + hindered.get(0).shard() + " (expected: a test that behaves alike in all jobs), because "
+                    + hindered.get(0).obstacle());
+        }
+        return new Summary(
+                first.test(),
+                Shard.WHOLE,
+                parts.stream().mapToInt(Summary::runCount).sum(),
+                Collections.max(parts.stream().map(Summary::time).toList()),
+                parts.stream().flatMap(part -> part.rows().stream()).toList(),
+                first.obstacle());
+    }
+}

@@ -1,0 +1,122 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.Census;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Lists the cases of an exploration, the most promising first. */
+final class Plan {
+
+    /** Only hazards up to this rank come in pairs. */
+    private static final int LAST_RANK_OF_PAIRS = 2;
+
+    /** How much a position adds to the rank of a hazard. At a middle occurrence, the application has both finished work and open work. */
+    private static final Map<String, Integer> RANK_OF_POSITION = Map.of("middle", 0, "last", 2, "first", 3);
+
+    private static final int RANK_OF_READS = 3;
+
+    private static final Comparator<Ranked> BY_RANK = Comparator.comparingInt(Ranked::rank);
+
+    private record Ranked(int rank, Case planned) {}
+
+    private Plan() {}
+
+    /** @throws PlanException if there is no case, or if a name in {@code except} leaves out nothing */
+    static List<Case> of(List<Census.Moment> moments, List<String> except) {
+        List<Ranked> singles = moments.stream()
+                .sorted(Comparator.comparing(
+                                (Census.Moment moment) -> !moment.name().startsWith(Hazard.EFFECT))
+                        .thenComparingInt(
+                                moment -> -Collections.max(moment.counts().values())))
+                .flatMap(Plan::singles)
+                .sorted(BY_RANK)
+                .toList();
+        List<Case> all = Stream.concat(varied(singles), moments.stream().flatMap(Plan::pairs))
+                .toList();
+        if (all.isEmpty()) {
+            throw new PlanException(
+                    "the test has no moment for a fault (expected: an application that sends requests to a cluster or a link while the test method runs)");
+        }
+        for (String name : except) {
+            if (name.isBlank() || all.stream().noneMatch(planned -> isNamed(planned, name))) {
+                throw new PlanException(
+                        "except: \"" + name + "\" (expected: a part of the name of a fault, or of one of the moments "
+                                + moments.stream().map(Census.Moment::name).toList() + ")");
+            }
+        }
+        return all.stream()
+                .filter(planned -> except.stream().noneMatch(name -> isNamed(planned, name)))
+                .toList();
+    }
+
+    /** Each earlier case with the same fault adds to the rank of a case. So a test with many moments still meets all kinds of faults. */
+    private static Stream<Case> varied(List<Ranked> sorted) {
+        Map<String, Integer> useCounts = new HashMap<>();
+        List<Ranked> varied = new ArrayList<>();
+        for (Ranked each : sorted) {
+            varied.add(new Ranked(
+                    each.rank() + useCounts.merge(each.planned().faults(), 1, Integer::sum), each.planned()));
+        }
+        return varied.stream().sorted(BY_RANK).map(Ranked::planned);
+    }
+
+    private static boolean isNamed(Case planned, String name) {
+        return planned.faults().contains(name) || planned.moment().contains(name);
+    }
+
+    private static Stream<Ranked> singles(Census.Moment moment) {
+        return moment.hazards().stream()
+                .flatMap(hazard -> calls(moment, hazard).entrySet().stream()
+                        .map(call -> new Ranked(
+                                hazard.rank()
+                                        + (moment.role() == RequestRole.READS ? RANK_OF_READS : 0)
+                                        + RANK_OF_POSITION.getOrDefault(call.getValue(), 0),
+                                new Case(
+                                        call.getValue(),
+                                        List.of(new Ambush.Aim(moment.name(), call.getKey(), hazard.name()))))));
+    }
+
+    /** {@return the position of each occurrence to try} */
+    private static Map<Integer, String> calls(Census.Moment moment, Hazard hazard) {
+        int count = moment.counts().getOrDefault(hazard.side(), 0);
+        Map<Integer, String> calls = new LinkedHashMap<>();
+        if (count > 0) {
+            calls.put(middle(count), "middle");
+            calls.putIfAbsent(count, "last");
+            calls.putIfAbsent(1, "first");
+        }
+        return calls;
+    }
+
+    private static int middle(int count) {
+        return (count + 1) / 2;
+    }
+
+    /** The second fault hits the next occurrence of the moment, which is the retry or the recovery. */
+    private static Stream<Case> pairs(Census.Moment moment) {
+        List<Hazard> best = moment.hazards().stream()
+                .filter(hazard -> hazard.rank() <= LAST_RANK_OF_PAIRS
+                        && moment.role() != RequestRole.READS
+                        && moment.counts().containsKey(hazard.side()))
+                .toList();
+        return best.stream().flatMap(first -> {
+            int call = middle(moment.counts().getOrDefault(first.side(), 1));
+            return best.stream()
+                    .filter(second -> second.side() == first.side())
+                    .map(second -> new Case(
+                            "middle",
+                            List.of(
+                                    new Ambush.Aim(moment.name(), call, first.name()),
+                                    new Ambush.Aim(moment.name(), call + 1, second.name()))));
+        });
+    }
+}

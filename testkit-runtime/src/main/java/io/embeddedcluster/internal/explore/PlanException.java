@@ -1,0 +1,11 @@
+package io.embeddedcluster.internal.explore;
+
+/** The runs without faults have passed, but give no cases that suit the settings. The message says what to change. */
+public final class PlanException extends IllegalArgumentException {
+
+    private static final long serialVersionUID = 1L;
+
+    PlanException(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,20 @@
+package io.embeddedcluster.internal.explore;
+
+/** How a case has ended. The file of an exploration has these names. */
+enum Result {
+    PASSED("passed"),
+    FOUND("failed"),
+    SAME_FAILURE("failed like an earlier case"),
+    NOT_REPEATED("failed, but not again"),
+    REACHED_THE_TEST("the error reached the test's own call"),
+    JUDGED_EARLY("the test judged before the application had finished"),
+    UNKNOWN("no result"),
+    NOT_REACHED("not reached"),
+    NOT_TRIED("not tried");
+
+    final String words;
+
+    Result(String words) {
+        this.words = words;
+    }
+}

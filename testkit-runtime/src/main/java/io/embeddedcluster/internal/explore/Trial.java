@@ -1,0 +1,34 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** One execution of an explored test, whose clusters run already. Threading: the thread of the test. */
+public interface Trial {
+
+    /** {@return the world of this execution} */
+    JoinedWorld world();
+
+    /**
+     * Runs the test to its end. An interrupt asks the test to stop.
+     *
+     * @throws Dismissal if the test has declared that it does not apply
+     */
+    void proceed() throws Throwable;
+
+    /** {@return what this failure has in common with all equal failures} */
+    String symptom(Throwable failure);
+
+    /**
+     * Returns the lines that show a user how to repeat a failure.
+     *
+     * @param needsCheck whether only the check of the world shows the failure
+     */
+    default String repetition(List<Ambush.Aim> aims, boolean needsCheck) {
+        return "To repeat it, use @Test, add a parameter World world, and begin the test with:\n\n"
+                + aims.stream().map(aim -> aim.code() + ";\n").collect(Collectors.joining())
+                + (needsCheck ? "\nEnd the test with world.check();\n" : "");
+    }
+}

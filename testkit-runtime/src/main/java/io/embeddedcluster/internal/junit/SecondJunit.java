@@ -1,0 +1,81 @@
+package io.embeddedcluster.internal.junit;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.engine.ConfigurationParameters;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Executes one test again, with a launcher of its own. The build and the IDE do not see this execution. Only this class needs JUnit's launcher. */
+final class SecondJunit implements TestExecutionListener {
+
+    private static final String JUPITER = "junit-jupiter";
+
+    private Optional<Throwable> firstFailure = Optional.empty();
+
+    private SecondJunit() {}
+
+    /**
+     * Returns the first failure of the test or of its classes.
+     *
+     * @param parameters replace configuration parameters of the test
+     */
+    static Optional<Throwable> execute(ExtensionContext test, Map<String, String> parameters) {
+        // In a suite, the id begins with the engine of the suite.
+        String id = test.getUniqueId().substring(test.getUniqueId().lastIndexOf("[engine:" + JUPITER + "]"));
+        SecondJunit listener = new SecondJunit();
+        LauncherFactory.create(LauncherConfig.builder()
+                        .enableTestExecutionListenerAutoRegistration(false)
+                        .enableLauncherSessionListenerAutoRegistration(false)
+                        .enableLauncherDiscoveryListenerAutoRegistration(false)
+                        .enablePostDiscoveryFilterAutoRegistration(false)
+                        .build())
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectUniqueId(id))
+                                .filters(EngineFilter.includeEngines(JUPITER))
+                                .configurationParameters(parameters)
+                                .parentConfigurationParameters(new Inherited(test))
+                                .build(),
+                        listener);
+        return listener.firstFailure;
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        firstFailure = firstFailure.or(result::getThrowable);
+    }
+
+    /** The configuration parameters of the first JUnit, which does not list their names. */
+    private record Inherited(ExtensionContext test) implements ConfigurationParameters {
+
+        @Override
+        public Optional<String> get(String key) {
+            return test.getConfigurationParameter(key);
+        }
+
+        @Override
+        public Optional<Boolean> getBoolean(String key) {
+            return get(key).map(Boolean::valueOf);
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // JUnit 5 demands the method
+        public int size() {
+            return 0;
+        }
+
+        @Override
+        public Set<String> keySet() {
+            return Set.of();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.embeddedcluster.internal.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SummaryFileTest {
+
+    /** Users keep such files. Never change this text; add another text for a new version. */
+    private static final String VERSION_1 = """
+            {
+              "format": "embedded-cluster-exploration",
+              "version": 1,
+              "test": "shop.ShopTest#counts",
+              "shard": "2/2",
+              "runs": 5,
+              "millis": 7250,
+              "cases": [
+                {
+                  "name": "lose-answer then close-after at the middle INCR of key größe",
+                  "faults": [
+                    {
+                      "moment": "INCR of key größe",
+                      "call": 2,
+                      "fault": "lose-answer"
+                    },
+                    {
+                      "moment": "INCR of key größe",
+                      "call": 3,
+                      "fault": "close-after"
+                    }
+                  ],
+                  "result": "FOUND",
+                  "failure": "expected: <3> but was: <5>"
+                }
+              ]
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Summary read(String text) throws IOException {
+        return SummaryFile.read(Files.writeString(folder.resolve("a" + SummaryFile.ENDING), text));
+    }
+
+    @Test
+    void firstVersionOpensWhole() throws IOException {
+        assertThat(SummaryFile.json(read(VERSION_1))).isEqualTo(VERSION_1);
+    }
+
+    @Test
+    void fileOfAnEditorOfWindowsAndUnknownFieldsChangeNothing() throws IOException {
+        assertThat(read("\uFEFF" + VERSION_1.replace("\n", "\r\n").replace("\"runs\"", "\"later\": [], \"runs\"")))
+                .isEqualTo(read(VERSION_1));
+    }
+
+    @Test
+    void damagedOrNewerFileIsRefusedByName() {
+        Stream.of(
+                        "",
+                        "[]",
+                        VERSION_1.substring(0, 200),
+                        VERSION_1.replace("\"version\": 1", "\"version\": 2"),
+                        VERSION_1.replace("FOUND", "GONE"),
+                        VERSION_1.replace("\"runs\": 5", "\"runs\": null"),
+                        VERSION_1.replace("shard", "part"))
+                .forEach(text -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> read(text))
+                        .withMessageContaining("a.exploration.json: ")
+                        .withMessageEndingWith(
+                                "(expected: a whole file of the format embedded-cluster-exploration, version 1)"));
+    }
+
+    @Test
+    void mergeAddsTheShardsAndRefusesAShardTwice() throws IOException {
+        Summary second = read(VERSION_1);
+        Summary first =
+                read(VERSION_1.replace("2/2", "1/2").replace("FOUND", "PASSED").replace("7250", "9000"));
+
+        assertThat(Merger.merge(List.of(second, first)))
+                .singleElement()
+                .satisfies(
+                        whole -> assertThat(whole.text())
+                                .startsWith(
+                                        "Exploration of shop.ShopTest#counts: 2 cases, 10 runs in 9 s\n  1 passed\n  1 failed\nFind: expected: <3> but was: <5>\n"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Merger.merge(List.of(first, second, second)))
+                .withMessageContaining("[1/2, 2/2, 2/2]");
+    }
+}
