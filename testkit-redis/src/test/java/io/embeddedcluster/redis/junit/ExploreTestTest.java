@@ -20,14 +20,17 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -189,6 +192,10 @@ class ExploreTestTest {
                 .singleElement()
                 .asString()
                 .contains("the test has no moment for a fault");
+        assertThat(failures(run(BusyTestCase.class)))
+                .singleElement()
+                .asString()
+                .contains("the test has 101000 requests and effects (expected: at most 100000; ");
         assertThat(failures(run(MisspeltTestCase.class)))
                 .singleElement()
                 .asString()
@@ -230,6 +237,20 @@ class ExploreTestTest {
         @ExploreTest
         void test(RedisCluster redis) {
             assertThat(redis.nodes()).hasSize(1);
+        }
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class BusyTestCase {
+        @ExploreTest
+        void test(RedisCluster redis) {
+            try (Jedis client = new Jedis(
+                    HostAndPort.from(redis.addresses()),
+                    DefaultJedisClientConfig.builder().socketTimeoutMillis(0).build())) {
+                Pipeline pipeline = client.pipelined();
+                IntStream.range(0, 101_000).forEach(count -> pipeline.incr("count"));
+                assertThat(pipeline.syncAndReturnAll()).hasSize(101_000);
+            }
         }
     }
 

@@ -49,6 +49,10 @@ final class QuietRun extends Run {
             failure.addSuppressed(new Note(remark));
             throw failure;
         }
+        if (census.stepCount() > Census.MOST_STEPS) {
+            throw new PlanException("the test has " + census.stepCount() + " requests and effects (expected: at most "
+                    + Census.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
+        }
         Map<String, String> sources = new LinkedHashMap<>();
         census.lists().stream()
                 .limit(MOST_COMPARED)

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 /** Counts the moments of one run without faults. Threading: any thread. */
 public final class Census implements Moments.Listener, AutoCloseable {
 
+    /** With more answers and effects, a run is so slow that an exploration could try only a few cases. */
+    public static final int MOST_STEPS = 100_000;
+
     /** Further names are left out. Their occurrences still count for the names without a subject. */
     private static final int MOST_NAMES = 2_000;
 
@@ -53,6 +56,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
     private final Set<String> received = new LinkedHashSet<>();
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
+    private long stepCount;
 
     private Census(Moments moments) {
         this.moments = moments;
@@ -67,6 +71,10 @@ public final class Census implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
+        stepCount += occurrence.side() == Hazard.Side.AFTER ? 1 : 0;
+        if (stepCount > MOST_STEPS) {
+            return Optional.empty();
+        }
         occurrence.subjects().stream()
                 .map(occurrence::name)
                 .distinct()
@@ -129,6 +137,11 @@ public final class Census implements Moments.Listener, AutoCloseable {
                 && occurrence.role() == RequestRole.SENDS
                 && occurrence.subjects().stream()
                         .anyMatch(subject -> sentFirst.contains(subject.name()) && received.contains(subject.name()));
+    }
+
+    /** {@return the number of answers and effects; the census is complete only up to {@link #MOST_STEPS}} */
+    public synchronized long stepCount() {
+        return stepCount;
     }
 
     /** {@return how often the servers have answered at a moment, if another run has the same number} */

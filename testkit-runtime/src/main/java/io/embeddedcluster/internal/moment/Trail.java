@@ -110,7 +110,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
                     + String.join(", ", last));
         }
         facts.addAll(nextSteps(hit.actor(), later));
-        if (fault.isAnswerWithheld() && !hasStalled && usualCount.isPresent() && momentCount > usualCount.getAsInt()) {
+        if (!hit.isEffect() && !hasStalled && usualCount.isPresent() && momentCount > usualCount.getAsInt()) {
             facts.add("the servers have served " + momentCount + " such requests, but only " + usualCount.getAsInt()
                     + " without faults");
         }
