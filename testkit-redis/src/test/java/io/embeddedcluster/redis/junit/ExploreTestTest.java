@@ -148,10 +148,13 @@ class ExploreTestTest {
     @Test
     void errorThatReachesTheTestAndWaitThatIsTooShortAreNoFinds() {
         EngineExecutionResults direct = run(DirectTestCase.class);
+        EngineExecutionResults asValue = run(ErrorAsValueTestCase.class);
         EngineExecutionResults hasty = run(HastyTestCase.class);
 
         assertThat(failures(direct)).isEmpty();
         assertThat(summary(direct)).contains("the error reached the test's own call: lose-answer [1]");
+        assertThat(failures(asValue)).isEmpty();
+        assertThat(summary(asValue)).containsPattern("(own call|had finished): lose-answer \\[1]");
         assertThat(failures(hasty)).isEmpty();
         assertThat(summary(hasty)).contains("the test judged before the application had finished: outage [1]");
     }
@@ -161,6 +164,22 @@ class ExploreTestTest {
         @ExploreTest(except = {"late", "outage"})
         void test(RedisClient client) {
             assertThat(client.incr("count")).isOne();
+        }
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class ErrorAsValueTestCase {
+        @ExploreTest(seconds = 1)
+        void test(RedisClient client) {
+            assertThat(isStored(client)).isTrue();
+        }
+
+        private static boolean isStored(RedisClient client) {
+            try {
+                return client.sadd("cart", "coat") == 1;
+            } catch (JedisException failed) {
+                return false;
+            }
         }
     }
 

@@ -83,8 +83,8 @@ final class FaultRun extends Run {
                 .toList();
         Trail trail = Trail.around(ambushes.get(0), world.moments());
         List<Fault> faults = ambushes.stream().map(Ambush::arm).toList();
-        Optional<Judged> ofTest =
-                watched(trial, ambushes).map(failure -> new Judged(judge(failure, world, fired(ambushes)), failure));
+        Optional<Judged> ofTest = watched(trial, ambushes)
+                .map(failure -> new Judged(judge(failure, world, fired(ambushes), trail), failure));
         trail.close();
         Optional<Judged> ofFaults = undo(faults);
         Optional<Judged> judged =
@@ -98,11 +98,13 @@ final class FaultRun extends Run {
         end = new End(fired.size() < ambushes.size() ? Result.NOT_REACHED : Result.PASSED);
     }
 
-    private static Result judge(Throwable failure, JoinedWorld world, List<Ambush> fired) {
+    private static Result judge(Throwable failure, JoinedWorld world, List<Ambush> fired, Trail trail) {
         if (failure instanceof Dismissal) {
             return Result.UNKNOWN;
         }
-        return fired.isEmpty() || hasDeaths(world) ? Result.FOUND : new Judge(world.moments(), fired).of(failure);
+        return fired.isEmpty() || hasDeaths(world)
+                ? Result.FOUND
+                : new Judge(world.moments(), fired, trail).of(failure);
     }
 
     /** {@return the failure of a fault; if a single fault cannot start an instance again, the application is to blame} */

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.moment.Ambush;
 import io.embeddedcluster.internal.moment.Moments;
+import io.embeddedcluster.internal.moment.Trail;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
@@ -15,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Decides whether the failure of a run with faults can be a bug of the application. In doubt, the failure does not count. */
-record Judge(Moments moments, List<Ambush> fired) {
+record Judge(Moments moments, List<Ambush> fired, Trail trail) {
 
     /** A client can need this long to connect again. */
     private static final Duration AFTERMATH = Duration.ofMillis(2_500);
@@ -47,7 +48,8 @@ record Judge(Moments moments, List<Ambush> fired) {
                     : Result.FOUND;
         }
         if (isWait(failure) || chain.stream().allMatch(AssertionError.class::isInstance)) {
-            return goesOn() ? Result.JUDGED_EARLY : Result.FOUND;
+            boolean isAnswerToTheTest = !isWait(failure) && hasFailedAtOnce();
+            return goesOn() ? Result.JUDGED_EARLY : isAnswerToTheTest ? Result.REACHED_THE_TEST : Result.FOUND;
         }
         if (failure instanceof ClusterStateException) {
             return Result.UNKNOWN;
@@ -66,6 +68,13 @@ record Judge(Moments moments, List<Ambush> fired) {
     /** {@return whether the application has not done what the test waited for} */
     static boolean isStall(Throwable failure) {
         return failure instanceof NoProgressError || isWait(failure);
+    }
+
+    /** An application can report the error of a fault to the test as a value, such as {@code false} or a status of HTTP. */
+    private boolean hasFailedAtOnce() {
+        return moments.applications().isEmpty()
+                && !trail.goesOn()
+                && fired.stream().anyMatch(fault -> fault.silence().compareTo(AFTERMATH) < 0);
     }
 
     /** The world closes its instances only after this judgement. A test closes any other application itself. */

@@ -80,6 +80,11 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         return Optional.empty();
     }
 
+    /** {@return whether a step has come after the fault} */
+    public synchronized boolean goesOn() {
+        return !after.isEmpty();
+    }
+
     /**
      * Returns facts about the steps around the fault.
      *
