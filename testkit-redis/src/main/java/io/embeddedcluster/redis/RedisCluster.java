@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
-import io.embeddedcluster.redis.internal.hazard.RedisProduction;
+import io.embeddedcluster.redis.internal.hazard.ServerFaults;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.world.RunningCluster;
@@ -37,11 +37,10 @@ public final class RedisCluster implements RunningCluster {
     private final Optional<String> password;
 
     RedisCluster(ServersEngine engine, Optional<String> password) {
-        this.general = new EngineHandle(engine);
+        this.general = new EngineHandle(engine, (active, nodes) -> new ServerFaults(engine, active, nodes, password));
         this.engine = engine;
         this.password = password;
         this.faults = new RedisFaults(engine, general);
-        general.faults().knowProduction(new RedisProduction(engine, general, password));
         ClusterParts.register(this, general.faults());
     }
 

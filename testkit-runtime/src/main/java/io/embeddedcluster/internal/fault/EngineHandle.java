@@ -11,6 +11,8 @@ import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * The handle of a cluster of any system. It needs only an engine. The public handle of a system passes its general methods on to this class.
@@ -25,20 +27,26 @@ public class EngineHandle implements RunningCluster {
 
     /** Makes the handle of a running cluster that has no topics. */
     public EngineHandle(Engine engine) {
-        this(engine, (node, topic) -> {
-            throw new IllegalArgumentException("topic: " + topic + ", but " + node
-                    + " has no topics (expected: another fault of the disk, such as tears)");
-        });
+        this(engine, (active, nodes) -> new FaultInjector(engine, active, nodes));
     }
 
-    private EngineHandle(Engine engine, RecordFiles recordFiles) {
+    /**
+     * Makes the handle of a running cluster whose system has its own subclass of {@link FaultInjector}.
+     *
+     * @param faults gets the active faults and the nodes of this handle
+     */
+    public EngineHandle(Engine engine, BiFunction<ActiveFaults, Supplier<List<ClusterNode>>, FaultInjector> faults) {
         this.engine = engine;
         this.active = new ActiveFaults(engine);
-        this.faults = new FaultInjector(engine, active, this::nodes, recordFiles);
+        this.faults = faults.apply(active, () -> nodesOf(engine));
     }
 
     @Override
     public final List<ClusterNode> nodes() {
+        return nodesOf(engine);
+    }
+
+    private static List<ClusterNode> nodesOf(Engine engine) {
         return engine.nodes().stream()
                 .<ClusterNode>map(node -> new NodeHandle(engine, node))
                 .toList();

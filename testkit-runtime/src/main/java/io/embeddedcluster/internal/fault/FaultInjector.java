@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -35,9 +34,20 @@ public class FaultInjector implements ClusterFaults {
     private final ActiveFaults active;
     private final Supplier<? extends List<? extends ClusterNode>> nodes;
     private @Nullable ChaosTarget target;
-    private volatile @Nullable Production production;
     private final RecordFiles recordFiles;
     private final Clients clients = new AllClients();
+
+    /**
+     * Makes the faults of a cluster that has no topics.
+     *
+     * @param nodes the handles of all nodes that the cluster has now
+     */
+    public FaultInjector(Engine engine, ActiveFaults active, Supplier<? extends List<? extends ClusterNode>> nodes) {
+        this(engine, active, nodes, (node, topic) -> {
+            throw new IllegalArgumentException("topic: " + topic + ", but " + node
+                    + " has no topics (expected: another fault of the disk, such as tears)");
+        });
+    }
 
     /**
      * Makes the faults of a cluster.
@@ -190,14 +200,9 @@ public class FaultInjector implements ClusterFaults {
         return new ChaosTarget(engine, active, this, nodes);
     }
 
-    /** Says how the system of this cluster behaves in production. A handle calls this method before it returns the cluster. */
-    public final void knowProduction(Production own) {
-        production = own;
-    }
-
     /** {@return this cluster as applications and explorations see it} */
     protected Production production() {
-        return Objects.requireNonNullElseGet(production, () -> new Production(engine.name() + ".nodes", nodes));
+        return new Production(engine.name() + ".nodes", nodes);
     }
 
     @Override

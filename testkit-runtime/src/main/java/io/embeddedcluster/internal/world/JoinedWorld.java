@@ -11,7 +11,6 @@ import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.report.Report;
@@ -108,8 +107,7 @@ public final class JoinedWorld implements World {
     @Override
     public synchronized ServiceLink link(String name, String address) {
         requireNew("link", name, "db");
-        EngineHandle link = new EngineHandle(new LinkEngine(name, Relay.resolveUpstream(address), seed()));
-        link.faults().knowProduction(new Production("link." + name, link::nodes));
+        EngineHandle link = LinkHandle.clusterOf(name, new LinkEngine(name, Relay.resolveUpstream(address), seed()));
         add(link);
         if (toxiproxy != null) {
             whenClosed.add(toxiproxy.add(link));

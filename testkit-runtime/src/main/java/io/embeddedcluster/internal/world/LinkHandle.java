@@ -4,11 +4,24 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.ServiceLink;
 
 /** A link to a service, as the test uses it. Threading: any thread but an event loop. */
 record LinkHandle(RunningCluster cluster) implements ServiceLink {
+
+    /** {@return the cluster of one node that stands for a link} */
+    static EngineHandle clusterOf(String name, LinkEngine engine) {
+        return new EngineHandle(engine, (active, nodes) -> new FaultInjector(engine, active, nodes) {
+            @Override
+            protected Production production() {
+                return new Production("link." + name, nodes);
+            }
+        });
+    }
 
     ClusterNode node() {
         return cluster.nodes().get(0);

@@ -29,6 +29,13 @@ public record ClusterMetadata(
         topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));
     }
 
+    /** {@return the partitions of all topics} */
+    public List<Partition> partitions() {
+        return topics.values().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
+    }
+
     /**
      * One topic.
      *

@@ -58,7 +58,8 @@ final class BrokersTarget extends KafkaTarget {
         return switch (kind) {
             case KILL_QUORUM_LEADER -> nodes.quorum().size() >= MIN_QUORUM_TO_KILL_LEADER;
             case POWER_LOSS ->
-                partitions().stream().allMatch(each -> each.replicas().size() > 1);
+                metadata().partitions().stream()
+                        .allMatch(each -> each.replicas().size() > 1);
             case SLOW_DISK -> !nodes.quorum().isEmpty();
             default -> true;
         };
@@ -68,7 +69,7 @@ final class BrokersTarget extends KafkaTarget {
     protected Optional<ClusterNode> aim(FaultKind kind, ClusterNode drawn, RandomGenerator random) {
         return switch (kind) {
             case KILL_LEADER -> {
-                List<Partition> partitions = partitions();
+                List<Partition> partitions = metadata().partitions();
                 yield node(
                                 nodes.brokers(),
                                 partitions.isEmpty()
@@ -85,12 +86,6 @@ final class BrokersTarget extends KafkaTarget {
 
     private ClusterMetadata metadata() {
         return kafka.topics().metadata().orElse(ClusterMetadata.EMPTY);
-    }
-
-    private List<Partition> partitions() {
-        return metadata().topics().values().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .toList();
     }
 
     @Override

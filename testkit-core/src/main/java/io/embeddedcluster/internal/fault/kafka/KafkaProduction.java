@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -14,7 +13,6 @@ import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
 import io.embeddedcluster.internal.listener.EnsembleAddresses;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,8 +33,6 @@ final class KafkaProduction extends Production {
     static final Set<String> ZNODE_READS = Set.of("GET_DATA", "GET_CHILDREN", "GET_CHILDREN2", "EXISTS");
     private static final Set<String> CONFIRMING =
             Set.of("OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "END_TXN", EdgeRequest.MESSAGE);
-
-    private static final Duration EXPIRY_LIMIT = Duration.ofSeconds(5);
 
     private final KafkaNodes nodes;
     private final KafkaEngine engine;
@@ -131,8 +127,7 @@ final class KafkaProduction extends Production {
             request.named(GROUP).forEach(group -> engine.coordinatorFaults().expel(group, request.member()::equals));
         }
         if (request.session() != 0 && can(KafkaCapability.SESSION_FAULTS)) {
-            Polling.await(
-                    "the session is over", EXPIRY_LIMIT, () -> engine.ensemble().expire(request.session()));
+            SessionHazards.expire(engine.ensemble(), request.session());
         }
     }
 
@@ -158,6 +153,6 @@ final class KafkaProduction extends Production {
     public Optional<Boolean> isDrained() {
         return nodes.brokers().isEmpty()
                 ? Optional.empty()
-                : Optional.of(!groups().isEmpty() && nodes.haveGroupsReadAll());
+                : Optional.of(can(KafkaCapability.GROUPS) && nodes.haveGroupsReadAll());
     }
 }

@@ -63,11 +63,8 @@ record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
                 .toList();
     }
 
-    private List<ClusterMetadata.Partition> partitions() {
-        return engine.topics().metadata().stream()
-                .flatMap(known -> known.topics().values().stream())
-                .flatMap(topic -> topic.partitions().stream())
-                .toList();
+    private ClusterMetadata metadata() {
+        return engine.topics().metadata().orElse(ClusterMetadata.EMPTY);
     }
 
     private void loseLeader(Scene scene) {
@@ -79,7 +76,7 @@ record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
             leader.kill();
             scene.await(
                     ELECTION_LIMIT,
-                    () -> partitions().stream()
+                    () -> metadata().partitions().stream()
                             .noneMatch(partition -> partition.leader().equals(OptionalInt.of(leader.id()))));
         }
         leader.start();
@@ -95,16 +92,15 @@ record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
         others.forEach(ClusterNode::kill);
         scene.await(
                 ELECTION_LIMIT,
-                () -> partitions().stream()
+                () -> metadata().partitions().stream()
                         .filter(partition -> partition.isr().contains(leader.id()))
                         .allMatch(partition -> partition.isr().size() == 1));
-        boolean isAlone = engine.topics().metadata().stream()
-                .flatMap(known -> known.topics().values().stream())
+        boolean isAlone = metadata().topics().values().stream()
                 .filter(topic -> scene.request().named("topic").contains(topic.name()))
                 .flatMap(topic -> topic.partitions().stream())
                 .allMatch(partition -> partition.elr().isEmpty());
-        boolean hasCopies =
-                partitions().stream().allMatch(partition -> partition.replicas().size() > 1);
+        boolean hasCopies = metadata().partitions().stream()
+                .allMatch(partition -> partition.replicas().size() > 1);
         scene.release();
         scene.sleep(ANSWER);
         if (isAlone && hasCopies && engine.capabilities().contains(NodeCapability.POWER_LOSS)) {

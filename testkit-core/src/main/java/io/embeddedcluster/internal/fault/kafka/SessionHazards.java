@@ -19,7 +19,7 @@ record SessionHazards(Ensemble ensemble, boolean hasBrokers) {
         List<Hazard> all = new ArrayList<>(List.of(
                 Hazard.after("expire-session-after", 3, expired, KafkaProduction.ZNODE_WRITES::contains)
                         .decides(new Verdict.Drop())
-                        .does(scene -> expire(scene.request().session())),
+                        .does(scene -> expire(ensemble, scene.request().session())),
                 Hazard.before(
                                 "expire-session-before",
                                 4,
@@ -29,7 +29,7 @@ record SessionHazards(Ensemble ensemble, boolean hasBrokers) {
                                                 KafkaProduction.ZNODE_READS.stream())
                                         .toList()::contains)
                         .decides(new Verdict.Drop())
-                        .does(scene -> expire(scene.request().session()))));
+                        .does(scene -> expire(ensemble, scene.request().session()))));
         if (!hasBrokers) {
             all.add(Hazard.before(
                             "expire-sessions",
@@ -39,14 +39,15 @@ record SessionHazards(Ensemble ensemble, boolean hasBrokers) {
                     .does(scene -> {
                         ensemble.sessions().stream()
                                 .filter(session -> !session.ephemerals().isEmpty())
-                                .forEach(session -> expire(session.id()));
+                                .forEach(session -> expire(ensemble, session.id()));
                         scene.awaitTakeover();
                     }));
         }
         return all;
     }
 
-    private void expire(long session) {
-        Polling.await("the session is over", EXPIRY_LIMIT, () -> ensemble.expire(session));
+    /** Ends a session, and returns whether it is over. Another fault may just replace the leader, so this method waits for some seconds. */
+    static boolean expire(Ensemble ensemble, long session) {
+        return Polling.await("the session is over", EXPIRY_LIMIT, () -> ensemble.expire(session));
     }
 }

@@ -16,7 +16,6 @@ import io.embeddedcluster.internal.journal.Vocabulary;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.real.InstancePorts;
-import io.embeddedcluster.world.RunningCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,10 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The moments of the clients of Redis, and the hazards at these moments. */
-public final class RedisProduction extends Production {
+final class RedisProduction extends Production {
 
     private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
     private static final Set<String> RECEIVING = Vocabulary.words(
@@ -43,14 +43,16 @@ public final class RedisProduction extends Production {
     private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(30);
 
     private final ServersEngine engine;
-    private final RunningCluster servers;
+    private final Supplier<List<ClusterNode>> nodes;
+    private final ServerFaults faults;
     private final Optional<String> password;
 
-    /** Describes these servers. */
-    public RedisProduction(ServersEngine engine, RunningCluster servers, Optional<String> password) {
-        super("redis.nodes", servers::nodes);
+    RedisProduction(
+            ServersEngine engine, Supplier<List<ClusterNode>> nodes, ServerFaults faults, Optional<String> password) {
+        super("redis.nodes", nodes);
         this.engine = engine;
-        this.servers = servers;
+        this.nodes = nodes;
+        this.faults = faults;
         this.password = password;
     }
 
@@ -63,9 +65,9 @@ public final class RedisProduction extends Production {
 
     @Override
     public Optional<Translator> translator(String node, Map<String, Integer> ports) {
-        return servers.nodes().size() == 1 && !engine.isCluster()
+        return nodes.get().size() == 1 && !engine.isCluster()
                 ? Optional.empty()
-                : Optional.of(new InstancePorts(otherPorts(servers.nodes(), ports)));
+                : Optional.of(new InstancePorts(otherPorts(nodes.get(), ports)));
     }
 
     @Override
@@ -140,7 +142,7 @@ public final class RedisProduction extends Production {
                         scene.awaitTakeover();
                     }));
         }
-        if (engine.topology().masters().size() < servers.nodes().size()) {
+        if (engine.topology().masters().size() < nodes.get().size()) {
             hazards.add(Hazard.before("lag-replicas", 3, "the replicas of {node} fell one second behind", writes)
                     .does(this::lagReplicas)
                     .with(LEAVES_NO_TRACE));
@@ -172,13 +174,13 @@ public final class RedisProduction extends Production {
 
     private Set<ClusterNode> replicas(Scene scene) {
         return engine.topology().replicasOf(scene.node().address()).stream()
-                .map(number -> servers.nodes().get(number - 1))
+                .map(number -> nodes.get().get(number - 1))
                 .collect(Collectors.toSet());
     }
 
     private void lagReplicas(Scene scene) {
         List<Fault> lags = replicas(scene).stream()
-                .map(replica -> servers.faults().link(scene.node(), replica).latency(LAG))
+                .map(replica -> faults.link(scene.node(), replica).latency(LAG))
                 .toList();
         scene.release();
         scene.sleep(LAG);
@@ -194,7 +196,7 @@ public final class RedisProduction extends Production {
             return;
         }
         List<Fault> losses = replicas.stream()
-                .map(replica -> servers.faults().link(master, replica).blackHole())
+                .map(replica -> faults.link(master, replica).blackHole())
                 .toList();
         scene.release();
         scene.sleep(UNREPLICATED);

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
+import io.embeddedcluster.internal.junit.Note;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.Storm;
@@ -80,19 +81,9 @@ record ChaosRun(
             }
             world.check();
         } catch (Throwable failure) {
-            failure.addSuppressed(new ChaosSeed(schedule.seed()));
+            failure.addSuppressed(new Note("To repeat the same faults: @ChaosTest(seed = " + schedule.seed() + "L)"));
             throw failure;
         }
         whenPassed.accept(context, faultCount);
-    }
-
-    /** Names the seed that repeats the faults. It has no stack trace of its own. */
-    private static final class ChaosSeed extends Exception {
-
-        private static final long serialVersionUID = 1L;
-
-        ChaosSeed(long seed) {
-            super("To repeat the same faults: @ChaosTest(seed = " + seed + "L)", null, false, false);
-        }
     }
 }
