@@ -85,7 +85,11 @@ public final class Replication {
             }
             link.connect();
             link.confirm();
-        } else if (!replicas.isEmpty() && intervals++ % settings.number("repl-ping-replica-period") == 0) {
+        } else if (!replicas.isEmpty()
+                && intervals++ % settings.number("repl-ping-replica-period") == 0
+                && !handover.isActive()) {
+            // During a handover, a ping would move the offset that the replica must reach, and writes would wait
+            // another second.
             feed(EffectWriter.command(Call.command("PING")));
         }
         List.copyOf(replicas).stream()
