@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.BrokerBugTest;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.ClockFaults;
@@ -85,6 +86,7 @@ class ReferenceTest {
             Reaction.class,
             FaultSchedule.class,
             FaultKind.class,
+            ApplicationFault.class,
             Fault.class);
 
     /** The connection serves these operations itself, or they are a part of another operation. */

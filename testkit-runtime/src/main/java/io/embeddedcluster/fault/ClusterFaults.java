@@ -45,6 +45,16 @@ public interface ClusterFaults {
     }
 
     /**
+     * Resets the connections of all clients, and refuses new connections at all nodes until the fault is closed. So a test can keep the outage until
+     * the client gives up. The nodes still reach one another. {@link Fault#timesFired} is 1 from the start.
+     *
+     * @throws UnsupportedOperationException if the cluster's engine cannot disturb links
+     */
+    default Fault outage() {
+        throw LaterMethod.missingIn(this, "outage");
+    }
+
+    /**
      * Selects the link from one end to the other, but not the link back.
      *
      * @throws IllegalArgumentException if both ends are the same, or one of them does not belong to this cluster

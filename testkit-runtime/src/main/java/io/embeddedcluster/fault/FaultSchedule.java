@@ -14,8 +14,16 @@ import java.time.Duration;
  */
 public interface FaultSchedule {
 
-    /** Adds kinds of faults. A schedule to which no kind was added uses all kinds that the cluster's engine supports. */
+    /** Adds kinds of faults. A schedule to which no kind was added uses each {@link FaultKind} that the cluster's engine supports. */
     FaultSchedule with(FaultKind... kinds);
+
+    /**
+     * Adds faults that reach the application. A schedule that has these faults uses only the kinds that were added. After {@link #inOrder}, each
+     * of these faults comes once, after the other kinds.
+     */
+    default FaultSchedule withApplicationFaults(ApplicationFault... faults) {
+        throw LaterMethod.missingIn(this, "withApplicationFaults");
+    }
 
     /** Adds faults that kill the leader of a partition. */
     default FaultSchedule killLeaders() {
@@ -63,7 +71,7 @@ public interface FaultSchedule {
      * Starts the schedule and returns, so that the test continues while faults happen.
      *
      * @return the running schedule as one fault. {@code close()} ends the schedule, and returns when all faults are removed and all
-     *     replicas are in sync again
+     *     replicas are in sync again. It throws an {@link IllegalStateException} if an {@link ApplicationFault} could not act
      * @throws UnsupportedOperationException if the cluster's engine cannot inject one of the kinds that were added
      */
     Fault start();

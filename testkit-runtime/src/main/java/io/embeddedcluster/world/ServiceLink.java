@@ -23,4 +23,7 @@ public interface ServiceLink extends LinkFaults, FaultTarget {
 
     /** Refuses new connections. Open connections go on. */
     Fault refuse();
+
+    /** Resets all open connections, and refuses new connections until the fault is closed. */
+    Fault outage();
 }

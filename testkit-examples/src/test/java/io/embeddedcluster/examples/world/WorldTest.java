@@ -99,6 +99,19 @@ class WorldTest {
     }
 
     @Test
+    void outageKeepsClientsFromAServiceUntilItEnds(World world) throws Exception {
+        try (EchoService service = new EchoService()) {
+            ServiceLink db = world.link("db", service.address());
+            try (Fault outage = db.outage()) {
+                assertThat(EchoService.answers(db.address(), PATIENT_MILLIS)).isFalse();
+                assertThat(outage.timesFired()).isOne();
+            }
+
+            assertThat(EchoService.answers(db.address(), PATIENT_MILLIS)).isTrue();
+        }
+    }
+
+    @Test
     void linkHasFaultsAJournalALaneAndAProxy(World world, @TempDir Path folder) throws Exception {
         try (EchoService service = new EchoService()) {
             ServiceLink db = world.link("db", service.address());

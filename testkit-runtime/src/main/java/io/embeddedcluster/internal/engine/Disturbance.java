@@ -8,6 +8,11 @@ public interface Disturbance {
     /** {@return how often the fault has fired so far} */
     long timesFired();
 
+    /** {@return whether the fault has stopped because it cannot act; {@link #end} then fails with the reason} */
+    default boolean hasGivenUp() {
+        return false;
+    }
+
     /** Removes the fault. */
     void end();
 

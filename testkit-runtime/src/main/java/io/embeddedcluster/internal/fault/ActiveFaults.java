@@ -94,7 +94,7 @@ public final class ActiveFaults {
         @Override
         public boolean isActive() {
             synchronized (active) {
-                return active.contains(this);
+                return active.contains(this) && !disturbance.hasGivenUp();
             }
         }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
@@ -7,15 +8,19 @@ import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * One cluster as a schedule of faults sees it. This class suits a system whose nodes are all alike, and asks the {@link Engine} for the rest. A
@@ -66,6 +71,40 @@ public class ChaosTarget {
 
     final boolean supports(FaultKind kind) {
         return has(kind) && engine.suits(kind) && engine.capabilities().containsAll(needs(kind));
+    }
+
+    /** {@return the faults for applications that only this system has, and for which this cluster has the nodes} The result never changes. */
+    protected Map<ApplicationFault, Disruption> ownDisruptions() {
+        return Map.of();
+    }
+
+    /** {@return the faults that a kind stands for in this cluster, in a fixed order; the engine may lack their capabilities} */
+    final List<Map.Entry<ApplicationFault, Disruption>> disruptions(ApplicationFault kind) {
+        Map<ApplicationFault, Disruption> all = new TreeMap<>(ownDisruptions());
+        if (engine.suits(FaultKind.REFUSE)) {
+            all.put(
+                    ApplicationFault.OUTAGE,
+                    new Disruption(
+                            "a node", List.of(NodeCapability.LINK_FAULTS), random -> Optional.of(beginOutage())));
+        }
+        return all.entrySet().stream()
+                .filter(each -> kind == ApplicationFault.ANY || each.getKey() == kind)
+                .toList();
+    }
+
+    private Disruption.Begun beginOutage() {
+        return new Disruption.Begun(
+                nodes.get().stream().map(ClusterNode::name).collect(Collectors.joining(", ")),
+                () -> false,
+                faults.outage()::close);
+    }
+
+    /** {@return the {@link #disruptions} that the engine can inject} */
+    final List<Map.Entry<ApplicationFault, Disruption>> supported(ApplicationFault kind) {
+        return disruptions(kind).stream()
+                .filter(each ->
+                        engine.capabilities().containsAll(each.getValue().needs()))
+                .toList();
     }
 
     /** {@return whether the cluster has the nodes for a fault at present, and can survive it} */

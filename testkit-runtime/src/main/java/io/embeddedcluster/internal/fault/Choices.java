@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +24,11 @@ final class Choices {
      *
      * @param random for the further choices of the target
      */
-    record Choice(ChaosTarget target, FaultKind kind, ClusterNode node, int amount, RandomGenerator random) {}
+    record Choice(ChaosTarget target, ScheduledKind kind, ClusterNode node, int amount, RandomGenerator random) {}
 
     private final Supplier<List<ChaosTarget>> targets;
     private final long seed;
-    private final List<FaultKind> kinds;
+    private final List<ScheduledKind> kinds;
     private final boolean isInOrder;
     private final RandomGenerator ofTargets;
     private final Map<Integer, RandomGenerator> byTarget = new TreeMap<>();
@@ -37,12 +36,12 @@ final class Choices {
 
     /**
      * @param targets can grow at its end
-     * @param kinds as for {@link SeededSchedule}; some target must support each of them
+     * @param kinds some target must support each of them if they come in order, else at least one of them
      */
-    Choices(Supplier<List<ChaosTarget>> targets, long seed, List<FaultKind> kinds, boolean isInOrder) {
+    Choices(Supplier<List<ChaosTarget>> targets, long seed, List<ScheduledKind> kinds, boolean isInOrder) {
         this.targets = targets;
         this.seed = seed;
-        this.kinds = kinds.isEmpty() && !isInOrder ? List.of(FaultKind.values()) : kinds;
+        this.kinds = kinds;
         this.isInOrder = isInOrder;
         this.ofTargets = targets.get().get(0).engine.random(seed, "targets");
     }
@@ -52,19 +51,23 @@ final class Choices {
         if (isInOrder && chosenCount == kinds.size()) {
             return Optional.empty();
         }
-        List<FaultKind> wanted = isInOrder ? List.of(kinds.get(chosenCount++)) : kinds;
+        List<ScheduledKind> wanted = isInOrder ? List.of(kinds.get(chosenCount++)) : kinds;
         List<ChaosTarget> all = targets.get();
         ChaosTarget target = ChaosTarget.anyOf(
                 all.stream()
-                        .filter(each -> wanted.stream().anyMatch(each::supports))
+                        .filter(each -> wanted.stream().anyMatch(kind -> kind.isSupportedBy(each)))
                         .toList(),
                 ofTargets);
         RandomGenerator random = byTarget.computeIfAbsent(
                 all.indexOf(target),
                 index -> target.engine.random(seed, index == 0 ? "schedule" : "schedule/" + index));
-        FaultKind kind = isInOrder
+        ScheduledKind kind = isInOrder
                 ? wanted.get(0)
-                : ChaosTarget.anyOf(wanted.stream().filter(target::supports).toList(), random);
+                : ChaosTarget.anyOf(
+                        wanted.stream()
+                                .filter(each -> each.isSupportedBy(target))
+                                .toList(),
+                        random);
         return Optional.of(new Choice(
                 target, kind, ChaosTarget.anyOf(target.candidates(), random), random.nextInt(2, MAX_AMOUNT), random));
     }

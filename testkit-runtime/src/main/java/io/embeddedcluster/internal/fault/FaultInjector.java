@@ -11,6 +11,7 @@ import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.LinkName;
@@ -130,6 +131,21 @@ public class FaultInjector implements ClusterFaults {
         nodes.get().stream().filter(other -> !other.equals(node)).forEach(other -> links.add(linkName(other, node)));
         return chosen(links)
                 .add(new Toxic.Latency(latency, Duration.ZERO), node.name() + " lags by " + latency.toMillis() + " ms");
+    }
+
+    @Override
+    public Fault outage() {
+        List<String> names = nodes.get().stream().map(ClusterNode::name).toList();
+        String description = "outage of " + names;
+        active.require(NodeCapability.LINK_FAULTS, description);
+        List<Disturbance> refusals =
+                names.stream().map(node -> engine.links().turnAway(node, false)).toList();
+        Fault outage = active.add(description, Disturbance.of(() -> 1, () -> refusals.forEach(Disturbance::end)));
+        int unusedCount = chosen(names.stream()
+                        .map(node -> new LinkName(LinkName.CLIENT, node))
+                        .toList())
+                .reset();
+        return outage;
     }
 
     @Override

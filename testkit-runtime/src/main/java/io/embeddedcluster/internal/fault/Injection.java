@@ -34,11 +34,11 @@ final class Injection {
     }
 
     /** Injects a fault, and returns the function that ends it; null if the fault is over already. */
-    static @Nullable Runnable begin(Choices.Choice choice, ClusterNode node) {
+    static @Nullable Runnable begin(FaultKind kind, Choices.Choice choice, ClusterNode node) {
         ChaosTarget target = choice.target();
         ClusterFaults faults = target.faults;
         int amount = choice.amount();
-        return switch (choice.kind()) {
+        return switch (kind) {
             case KILL_LEADER, KILL_CONTROLLER, KILL_QUORUM_LEADER -> stop(node, node::kill);
             case SHUTDOWN -> stop(node, node::shutdown);
             case POWER_LOSS -> stop(node, node::powerLoss);

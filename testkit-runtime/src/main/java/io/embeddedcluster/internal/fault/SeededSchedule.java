@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.FaultSchedule;
@@ -9,37 +10,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A schedule of faults. Threading: any thread but an event loop.
  *
  * @param targets the clusters that get the faults; a test can add more while the schedule runs
  * @param kinds if {@code isInOrder}, the faults to inject one after another; else the kinds from which each fault is selected at random, or
- *     all kinds if the list is empty
+ *     all kinds if both lists are empty
+ * @param applicationFaults follow the {@code kinds}
  * @param isInOrder whether the schedule follows the order of the list, and ends with it
  * @param kept the numbers of the faults that are not left out; empty if the schedule leaves out no fault
+ * @param patience how long a fault for the application waits for its subject
  */
 public record SeededSchedule(
         Supplier<List<ChaosTarget>> targets,
         long seed,
         List<FaultKind> kinds,
+        List<ApplicationFault> applicationFaults,
         boolean isInOrder,
         Optional<List<Integer>> kept,
         Duration every,
-        Duration during)
+        Duration during,
+        Duration patience)
         implements FaultSchedule {
 
     private static final String SCHEDULE = "a schedule of faults";
     private static final Duration EVERY = Duration.ofMillis(500);
     private static final Duration DURING = Duration.ofSeconds(10);
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public SeededSchedule {
         kinds = List.copyOf(kinds);
+        applicationFaults = List.copyOf(applicationFaults);
     }
 
     /**
@@ -47,54 +53,81 @@ public record SeededSchedule(
      *
      * @param targets not empty
      */
-    public static FaultSchedule of(Supplier<List<ChaosTarget>> targets, long seed) {
-        return new SeededSchedule(targets, seed, List.of(), false, Optional.empty(), EVERY, DURING);
+    public static SeededSchedule of(Supplier<List<ChaosTarget>> targets, long seed) {
+        return new SeededSchedule(
+                targets,
+                seed,
+                List.of(),
+                List.of(),
+                false,
+                Optional.empty(),
+                EVERY,
+                DURING,
+                ConditionAwait.DEFAULT_TIMEOUT);
+    }
+
+    /** {@return a schedule with the default times for the members of a world} */
+    public static SeededSchedule forAll(Supplier<List<ClusterParts>> members, long seed) {
+        return of(() -> members.get().stream().map(ClusterParts::target).toList(), seed);
     }
 
     @Override
-    public FaultSchedule with(FaultKind... more) {
+    public SeededSchedule with(FaultKind... more) {
         List<FaultKind> all = new ArrayList<>(kinds);
         all.addAll(List.of(more));
-        return new SeededSchedule(targets, seed, all, isInOrder, kept, every, during);
+        return new SeededSchedule(targets, seed, all, applicationFaults, isInOrder, kept, every, during, patience);
     }
 
     @Override
-    public FaultSchedule inOrder(FaultKind... those) {
-        return new SeededSchedule(targets, seed, List.of(those), true, kept, every, during);
+    public SeededSchedule withApplicationFaults(ApplicationFault... more) {
+        List<ApplicationFault> all = new ArrayList<>(applicationFaults);
+        all.addAll(List.of(more));
+        return new SeededSchedule(targets, seed, kinds, all, isInOrder, kept, every, during, patience);
+    }
+
+    /** {@return this schedule with another limit for the wait for a subject} */
+    public SeededSchedule withPatience(Duration time) {
+        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, every, during, time);
     }
 
     @Override
-    public FaultSchedule only(int... numbers) {
+    public SeededSchedule inOrder(FaultKind... those) {
+        return new SeededSchedule(targets, seed, List.of(those), List.of(), true, kept, every, during, patience);
+    }
+
+    @Override
+    public SeededSchedule only(int... numbers) {
         List<Integer> sorted = IntStream.of(numbers).sorted().distinct().boxed().toList();
         if (!sorted.isEmpty() && sorted.get(0) < 1) {
             throw new IllegalArgumentException("only: " + sorted.get(0) + " (expected: numbers from 1)");
         }
-        return new SeededSchedule(targets, seed, kinds, isInOrder, Optional.of(sorted), every, during);
+        return new SeededSchedule(
+                targets, seed, kinds, applicationFaults, isInOrder, Optional.of(sorted), every, during, patience);
     }
 
     @Override
-    public FaultSchedule every(Duration time) {
+    public SeededSchedule every(Duration time) {
         Durations.requirePositive("every", time);
-        return new SeededSchedule(targets, seed, kinds, isInOrder, kept, time, during);
+        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, time, during, patience);
     }
 
     @Override
-    public FaultSchedule during(Duration time) {
+    public SeededSchedule during(Duration time) {
         Durations.requirePositive("during", time);
-        return new SeededSchedule(targets, seed, kinds, isInOrder, kept, every, time);
+        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, every, time, patience);
     }
 
     @Override
     public Fault start() {
+        return begin().fault();
+    }
+
+    /** As {@link #start}, for a caller that ends the schedule itself and must not cut a fault short. */
+    public Running begin() {
         List<ChaosTarget> first = targets.get();
         first.forEach(target -> target.engine.requireOpen());
-        kinds.forEach(kind -> require(first, kind));
-        if (kinds.isEmpty()
-                && !isInOrder
-                && Stream.of(FaultKind.values()).noneMatch(kind -> isSupported(first, kind))) {
-            require(first, FaultKind.KILL_LEADER);
-        }
-        Nemesis nemesis = new Nemesis(targets, new Choices(targets, seed, kinds, isInOrder), kept);
+        Nemesis nemesis =
+                new Nemesis(targets, new Choices(targets, seed, requireKinds(first), isInOrder), kept, patience);
         // A round may need the fault before it is added.
         CompletableFuture<Fault> listed = new CompletableFuture<>();
         Runnable stop = first.get(0).engine.repeat("schedule", every, () -> {
@@ -102,28 +135,40 @@ public record SeededSchedule(
                 listed.join().close();
             }
         });
-        listed.complete(first.get(0).active.add(toString(), Disturbance.of(nemesis::count, () -> {
-            stop.run();
-            nemesis.end();
-        })));
-        return listed.join();
+        listed.complete(first.get(0).active.add(toString(), new Turns(nemesis, stop)));
+        return new Running(listed.join(), nemesis::mustLast);
     }
 
-    private static boolean isSupported(List<ChaosTarget> targets, FaultKind kind) {
-        return targets.stream().anyMatch(target -> target.supports(kind));
+    /** {@return the kinds that the seed selects from} */
+    private List<ScheduledKind> requireKinds(List<ChaosTarget> first) {
+        List<ScheduledKind> chosen = new ArrayList<>(ScheduledKind.OfServers.of(kinds));
+        chosen.addAll(ScheduledKind.OfApplication.of(applicationFaults));
+        chosen.forEach(kind -> require(first, kind));
+        if (isInOrder || !chosen.isEmpty()) {
+            return chosen;
+        }
+        List<ScheduledKind> all = ScheduledKind.OfServers.of(List.of(FaultKind.values()));
+        if (all.stream().noneMatch(kind -> isSupported(first, kind))) {
+            require(first, all.get(0));
+        }
+        return all;
     }
 
-    private static void require(List<ChaosTarget> targets, FaultKind kind) {
+    private static boolean isSupported(List<ChaosTarget> targets, ScheduledKind kind) {
+        return targets.stream().anyMatch(kind::isSupportedBy);
+    }
+
+    private static void require(List<ChaosTarget> targets, ScheduledKind kind) {
         if (!isSupported(targets, kind)) {
-            ChaosTarget target = targets.stream()
-                    .filter(each -> each.has(kind))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(kind + " in " + SCHEDULE
-                            + " (expected: a kind that these servers have: "
-                            + Stream.of(FaultKind.values())
-                                    .filter(other -> isSupported(targets, other))
-                                    .toList() + ")"));
-            target.needs(kind).forEach(capability -> target.engine.require(capability, kind + " in " + SCHEDULE));
+            for (ChaosTarget target : targets) {
+                kind.needs(target)
+                        .orElse(List.of())
+                        .forEach(capability -> target.engine.require(capability, kind + " in " + SCHEDULE));
+            }
+            throw new IllegalArgumentException(kind + " in " + SCHEDULE + " (expected: a kind that these servers have: "
+                    + kind.siblings().stream()
+                            .filter(other -> isSupported(targets, other))
+                            .toList() + ")");
         }
     }
 
@@ -147,9 +192,43 @@ public record SeededSchedule(
                     .append(String.join(", ", kinds.stream().map(Enum::name).toList()))
                     .append(")");
         }
+        if (!applicationFaults.isEmpty()) {
+            code.append(applicationFaults.stream()
+                    .map(Enum::name)
+                    .collect(Collectors.joining(", ", ".withApplicationFaults(", ")")));
+        }
         kept.ifPresent(numbers ->
                 code.append(numbers.stream().map(String::valueOf).collect(Collectors.joining(", ", ".only(", ")"))));
         return code + ".every(Duration.ofMillis(" + every.toMillis() + ")).during(Duration.ofMillis("
                 + during.toMillis() + "))";
+    }
+
+    /**
+     * A schedule that has started.
+     *
+     * @param fault the schedule as one fault
+     * @param mustLast whether the present fault must go on, so that the application notices it
+     */
+    public record Running(Fault fault, BooleanSupplier mustLast) {}
+
+    /** The repeated turns of a nemesis. */
+    private record Turns(Nemesis nemesis, Runnable stop) implements Disturbance {
+
+        @Override
+        public long timesFired() {
+            return nemesis.count();
+        }
+
+        @Override
+        public boolean hasGivenUp() {
+            return nemesis.hasGivenUp();
+        }
+
+        @Override
+        public void end() {
+            nemesis.stopWaiting();
+            stop.run();
+            nemesis.end();
+        }
     }
 }

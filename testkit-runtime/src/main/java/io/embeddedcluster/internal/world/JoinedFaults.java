@@ -105,8 +105,7 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
 
     @Override
     public FaultSchedule schedule(long seed) {
-        return SeededSchedule.of(
-                () -> members.get().stream().map(ClusterParts::target).toList(), seed);
+        return SeededSchedule.forAll(members, seed);
     }
 
     @Override

@@ -57,6 +57,11 @@ record LinkHandle(RunningCluster cluster) implements ServiceLink {
     }
 
     @Override
+    public Fault outage() {
+        return cluster.faults().outage();
+    }
+
+    @Override
     public Fault add(Toxic toxic) {
         return both().add(toxic);
     }

@@ -14,6 +14,12 @@ final class ChaosRuns extends ChaosTemplate {
         ChaosTest chaos =
                 AnnotationSupport.findAnnotation(test, ChaosTest.class).orElseThrow();
         return new ChaosSettings(
-                chaos.runs(), List.of(chaos.faults()), chaos.everyMillis(), chaos.seed(), chaos.shrinkSeconds(), false);
+                chaos.runs(),
+                List.of(chaos.faults()),
+                List.of(chaos.applicationFaults()),
+                chaos.everyMillis(),
+                chaos.seed(),
+                chaos.shrinkSeconds(),
+                false);
     }
 }

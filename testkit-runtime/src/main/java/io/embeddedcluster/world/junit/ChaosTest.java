@@ -1,5 +1,6 @@
 package io.embeddedcluster.world.junit;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.FaultKind;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -30,8 +31,11 @@ public @interface ChaosTest {
     /** {@return the number of runs, at least 1} */
     int runs() default 10;
 
-    /** {@return the kinds of faults; all kinds if the list is empty} */
+    /** {@return the kinds of faults; all kinds if this list and {@link #applicationFaults} are empty} */
     FaultKind[] faults() default {};
+
+    /** {@return the faults that reach the application, such as {@link ApplicationFault#ANY}; the runs then have only the faults of both lists} */
+    ApplicationFault[] applicationFaults() default {};
 
     /** {@return how long each fault lasts, and the shortest pause after it, in milliseconds} */
     long everyMillis() default 300;

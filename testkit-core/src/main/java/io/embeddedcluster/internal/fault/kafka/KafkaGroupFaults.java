@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import java.util.Optional;
 
 /** Disturbs one consumer group. */
 record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId) implements GroupFaults {
@@ -18,11 +19,19 @@ record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId)
 
     @Override
     public void expel(String memberId) {
-        if (!coordinator().expel(groupId, memberId::equals)) {
+        if (!tryToExpel(memberId)) {
             throw new IllegalStateException("group " + groupId + " has no member " + memberId
                     + " (expected: an id from cluster.group(id).members())");
         }
-        engine.record("member-expel", "group=" + groupId + " member=" + memberId);
+    }
+
+    /** {@return whether the group had this member} */
+    boolean tryToExpel(String memberId) {
+        boolean isExpelled = coordinator().expel(groupId, memberId::equals);
+        if (isExpelled) {
+            engine.record("member-expel", "group=" + groupId + " member=" + memberId);
+        }
+        return isExpelled;
     }
 
     @Override
@@ -36,10 +45,15 @@ record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId)
 
     @Override
     public Fault addMember() {
-        Runnable leaving = coordinator()
-                .addMember(groupId)
+        return tryToAddMember()
                 .orElseThrow(() -> new IllegalStateException("group " + groupId
                         + " cannot get another member (expected: a group with members that are plain consumers)"));
-        return active.add("another member in group " + groupId, Disturbance.of(() -> 1, leaving));
+    }
+
+    /** {@return the fault; empty unless the members of the group are plain consumers} */
+    Optional<Fault> tryToAddMember() {
+        return coordinator()
+                .addMember(groupId)
+                .map(leaving -> active.add("another member in group " + groupId, Disturbance.of(() -> 1, leaving)));
     }
 }

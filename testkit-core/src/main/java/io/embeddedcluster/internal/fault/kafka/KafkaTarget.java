@@ -1,11 +1,14 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
+import io.embeddedcluster.internal.fault.Disruption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -15,11 +18,18 @@ abstract class KafkaTarget extends ChaosTarget {
 
     final KafkaNodes nodes;
     final KafkaEngine kafka;
+    private final KafkaDisruptions disruptions;
 
     KafkaTarget(KafkaNodes nodes, KafkaEngine engine, ActiveFaults active, KafkaFaults faults) {
         super(engine, active, faults, nodes::all);
         this.nodes = nodes;
         this.kafka = engine;
+        this.disruptions = new KafkaDisruptions(engine, active);
+    }
+
+    @Override
+    protected final Map<ApplicationFault, Disruption> ownDisruptions() {
+        return disruptions.all();
     }
 
     @Override

@@ -16,19 +16,35 @@ record KafkaTransactionFaults(KafkaEngine engine, ActiveFaults active, String id
 
     @Override
     public void timeOut() {
-        if (!coordinator().timeOut(id)) {
+        if (!tryToTimeOut()) {
             throw new IllegalStateException("transactional id " + id
                     + " has no open transaction (expected: a producer that has sent a record in its transaction)");
         }
-        engine.record("transaction-time-out", "transactionalId=" + id);
+    }
+
+    /** {@return whether a transaction was open} */
+    boolean tryToTimeOut() {
+        boolean wasOpen = coordinator().timeOut(id);
+        if (wasOpen) {
+            engine.record("transaction-time-out", "transactionalId=" + id);
+        }
+        return wasOpen;
     }
 
     @Override
     public void fence() {
-        if (!coordinator().fence(id)) {
+        if (!tryToFence()) {
             throw new IllegalStateException("transactional id " + id
                     + " has no producer or no coordinator (expected: a producer that has called initTransactions)");
         }
-        engine.record("producer-fence", "transactionalId=" + id);
+    }
+
+    /** {@return whether the id had a producer} */
+    boolean tryToFence() {
+        boolean isFenced = coordinator().fence(id);
+        if (isFenced) {
+            engine.record("producer-fence", "transactionalId=" + id);
+        }
+        return isFenced;
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.fault.SeededSchedule;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.Note;
 import io.embeddedcluster.internal.junit.TestWorlds;
@@ -72,8 +73,9 @@ record ChaosRun(
         ChaosSchedule schedule = schedules.apply(world.seed());
         long faultCount;
         try {
-            try (Fault running = schedule.on(world).start()) {
-                storm.begin(running, Duration.ofMillis(schedule.everyMillis()));
+            SeededSchedule.Running begun = schedule.on(world).begin();
+            try (Fault running = begun.fault()) {
+                storm.begin(begun, Duration.ofMillis(schedule.everyMillis()));
                 new StartedRun(world, schedule, running).storeIn(context);
                 test.proceed();
                 faultCount = running.timesFired();

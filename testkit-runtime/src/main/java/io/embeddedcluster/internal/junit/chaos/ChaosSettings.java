@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit.chaos;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,13 @@ import java.util.Optional;
  * @param keepsException whether a run with one cluster fails with the test's own exception, even if the history has findings
  */
 public record ChaosSettings(
-        int runs, List<FaultKind> faults, long everyMillis, long seed, int shrinkSeconds, boolean keepsException) {
+        int runs,
+        List<FaultKind> faults,
+        List<ApplicationFault> applicationFaults,
+        long everyMillis,
+        long seed,
+        int shrinkSeconds,
+        boolean keepsException) {
 
     /** {@return what is wrong with these values; empty if they are allowed} */
     Optional<String> complaint() {
@@ -36,6 +43,7 @@ public record ChaosSettings(
 
     /** Neighbouring seeds give unrelated schedules. */
     ChaosSchedule schedule(long clusterSeed, int runNumber) {
-        return new ChaosSchedule(seed == 0 ? clusterSeed + runNumber : seed, faults, Optional.empty(), everyMillis);
+        return new ChaosSchedule(
+                seed == 0 ? clusterSeed + runNumber : seed, faults, applicationFaults, Optional.empty(), everyMillis);
     }
 }

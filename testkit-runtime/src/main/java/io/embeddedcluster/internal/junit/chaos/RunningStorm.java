@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.fault.SeededSchedule;
 import io.embeddedcluster.world.Storm;
 import java.time.Duration;
 import java.util.Objects;
@@ -10,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 /** The storm of one run. JUnit injects it before its schedule starts. Threading: any thread. */
 final class RunningStorm implements Storm {
 
-    private volatile @Nullable Fault schedule;
+    private volatile SeededSchedule.@Nullable Running schedule;
     private volatile long everyNanos;
 
     /** When the test first saw that the last fault had begun. */
     private OptionalLong lastFaultNanos = OptionalLong.empty();
 
-    void begin(Fault running, Duration every) {
+    void begin(SeededSchedule.Running running, Duration every) {
         everyNanos = every.toNanos();
         schedule = running;
     }
 
     private Fault schedule() {
-        return Objects.requireNonNull(schedule);
+        return Objects.requireNonNull(schedule).fault();
     }
 
     @Override
@@ -34,7 +35,9 @@ final class RunningStorm implements Storm {
             lastFaultNanos = OptionalLong.of(System.nanoTime());
         }
         if (faultCount() > faultCount
-                || (lastFaultNanos.isPresent() && System.nanoTime() - lastFaultNanos.getAsLong() >= everyNanos)) {
+                || (lastFaultNanos.isPresent()
+                        && !Objects.requireNonNull(schedule).mustLast().getAsBoolean()
+                        && System.nanoTime() - lastFaultNanos.getAsLong() >= everyNanos)) {
             end();
         }
         return schedule().isActive();

@@ -1,0 +1,40 @@
+package io.embeddedcluster.fault;
+
+/**
+ * A kind of fault that a client library cannot hide, so that the error handling of the application runs. A {@link FaultSchedule} injects these
+ * faults only if the test asks for them.
+ *
+ * <p>Most of these faults need a subject, such as a member of a group. The schedule waits up to 30 seconds for the subject. Then it ends, and its
+ * {@code close()} fails.
+ */
+public enum ApplicationFault {
+    /** Selects one of the other faults each time, among the faults that the servers support and that have a subject at this time. */
+    ANY,
+
+    /** Expels a member of a Kafka group, as if its session had timed out. */
+    EXPEL_MEMBER,
+
+    /** Adds a consumer to a Kafka group, which leaves after the rebalance. */
+    ADD_MEMBER,
+
+    /** Lets an open Kafka transaction time out. */
+    TIME_OUT_TRANSACTION,
+
+    /** Fences the producer of an open Kafka transaction, as if another producer had started with its transactional id. */
+    FENCE_PRODUCER,
+
+    /** Expires the session of a ZooKeeper client, but never the session of a broker. */
+    EXPIRE_SESSION,
+
+    /** Keeps a Redis replica one second behind its master. */
+    LAG_REPLICA,
+
+    /** Moves a slot that has keys to another master of a Redis Cluster. */
+    MOVE_SLOT,
+
+    /** Lets a Redis master hand its role to a replica, as before maintenance. */
+    FAIL_OVER,
+
+    /** Keeps all clients away from a cluster or a link for at least five seconds. */
+    OUTAGE
+}
