@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
+import io.embeddedcluster.redis.internal.hazard.Layout;
 import io.embeddedcluster.redis.internal.hazard.ServerFaults;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -36,10 +37,10 @@ public final class RedisCluster implements RunningCluster {
     private final RedisFaults faults;
     private final Optional<String> password;
 
-    RedisCluster(ServersEngine engine, Optional<String> password) {
-        this.general = new EngineHandle(engine, (active, nodes) -> new ServerFaults(engine, active, nodes, password));
+    RedisCluster(ServersEngine engine, Layout layout) {
+        this.general = new EngineHandle(engine, (active, nodes) -> new ServerFaults(engine, active, nodes, layout));
         this.engine = engine;
-        this.password = password;
+        this.password = layout.password();
         this.faults = new RedisFaults(engine, general);
         ClusterParts.register(this, general.faults());
     }

@@ -7,6 +7,7 @@ import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.script.NativeLua;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.redis.internal.hazard.Layout;
 import io.embeddedcluster.redis.internal.real.RealRedisEngine;
 import io.embeddedcluster.redis.internal.real.RedisProgram;
 import io.embeddedcluster.redis.internal.real.ServerPlan;
@@ -189,7 +190,11 @@ public final class RedisClusterBuilder {
 
     private RedisCluster handle(ServersEngine servers) {
         return new RedisCluster(
-                servers, Optional.ofNullable(config.get("requirepass")).filter(password -> !password.isEmpty()));
+                servers,
+                new Layout(
+                        masterCount(),
+                        serverCount() > masterCount(),
+                        Optional.ofNullable(config.get("requirepass")).filter(password -> !password.isEmpty())));
     }
 
     /** Clients such as Redisson wait for an append-only file if they see one. They must not wait long for a file that the test has not asked for. */

@@ -10,8 +10,8 @@ import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.redis.internal.hazard.ServerFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,12 +21,12 @@ public final class RedisFaults implements ClusterFaults {
 
     private final ServersEngine engine;
     private final EngineHandle handle;
-    private final FaultInjector general;
+    private final ServerFaults general;
 
     RedisFaults(ServersEngine engine, EngineHandle handle) {
         this.engine = engine;
         this.handle = handle;
-        this.general = handle.faults();
+        this.general = (ServerFaults) handle.faults();
     }
 
     /**
@@ -36,6 +36,49 @@ public final class RedisFaults implements ClusterFaults {
      */
     public RedisNodeFaults on(FaultTarget node) {
         return new RedisNodeFaults(engine, handle, general.nodeName(node));
+    }
+
+    /**
+     * Begins to move a slot to another master, as {@code redis-cli --cluster reshard} does. Half of its keys move at once, rounded up. While the fault
+     * lasts, clients get {@code ASK} for moved and new keys, and {@code TRYAGAIN} for a command whose keys are on both masters. Closing the fault
+     * completes the move, and then clients get {@code MOVED}. If one of the two masters is down or cut off at that time, the slot stays half moved.
+     *
+     * @param slot 0 to 16383, as {@link RedisCluster#slotOf} returns it
+     * @return the fault, which has fired once
+     * @throws IllegalArgumentException if the target is not another running master
+     * @throws IllegalStateException if the servers are no cluster, if the owner is down, or if the slot is moving to a third master
+     */
+    public Fault moveSlot(int slot, FaultTarget target) {
+        return general.moveSlot(slot, target, List.of());
+    }
+
+    /**
+     * Lets a master hand its role to a replica without the loss of a write, and returns when the master is a replica. In a cluster, this is {@code CLUSTER
+     * FAILOVER}: clients get {@code MOVED}, and the new roles stay. Without a cluster, this is {@code FAILOVER}: writes get {@code READONLY} until
+     * the fault is closed, and then the master gets its role back.
+     *
+     * @return the fault, which has fired once
+     * @throws IllegalArgumentException if the node is not a running master with a running replica
+     * @throws IllegalStateException if no replica has taken over after three attempts of some seconds
+     */
+    public Fault failOver(FaultTarget master) {
+        return general.failOver(master);
+    }
+
+    /**
+     * Keeps a replica behind its master: everything that its present master sends to it arrives late. Clients read old values from the replica,
+     * and {@code WAIT} takes longer.
+     *
+     * @param lag more than zero
+     * @throws IllegalArgumentException if the node is not a running replica
+     */
+    public Fault lagReplica(FaultTarget replica, Duration lag) {
+        return general.lagReplica(replica, lag);
+    }
+
+    @Override
+    public Fault outage() {
+        return general.outage();
     }
 
     @Override

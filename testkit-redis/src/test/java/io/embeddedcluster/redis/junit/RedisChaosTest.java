@@ -14,6 +14,7 @@ import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ChaosTest;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,7 @@ class RedisChaosTest {
                 .execute();
     }
 
-    private static Stream<String> entries(EngineExecutionResults results, String key) {
+    static Stream<String> entries(EngineExecutionResults results, String key) {
         return results.allEvents().reportingEntryPublished().stream()
                 .map(event -> event.getRequiredPayload(ReportEntry.class)
                         .getKeyValuePairs()
@@ -44,7 +45,7 @@ class RedisChaosTest {
                 .filter(Objects::nonNull);
     }
 
-    private static Stream<Throwable> failures(EngineExecutionResults results) {
+    static Stream<Throwable> failures(EngineExecutionResults results) {
         return results.allEvents().failed().stream()
                 .map(event -> event.getRequiredPayload(TestExecutionResult.class)
                         .getThrowable()
@@ -124,6 +125,24 @@ class RedisChaosTest {
         @ChaosTest(runs = 2, everyMillis = 600_000)
         void test(RedisClient client) {
             assertThat(client.ping()).isEqualTo("PONG");
+        }
+    }
+
+    /** Users keep seeds in their tests, so a new kind of fault must not join the default schedule. */
+    @Test
+    void seedKeepsItsFaults() {
+        try (RedisCluster redis = RedisCluster.builder().singleServer().start();
+                Fault schedule = redis.faults()
+                        .schedule(7)
+                        .only(1, 2, 3, 4, 5, 6)
+                        .every(Duration.ofMillis(1))
+                        .start()) {
+            redis.await().until("six faults have come", () -> schedule.timesFired() >= 6);
+
+            assertThat(redis.journal().entries())
+                    .filteredOn(entry -> entry.kind().equals("scheduled-fault"))
+                    .extracting(entry -> entry.detail().split(" ", 3)[1])
+                    .containsExactly("REFUSE", "SHUTDOWN", "LOSE_ANSWERS", "RESET", "CRASH_AT_WRITE", "CRASH_AT_WRITE");
         }
     }
 

@@ -95,6 +95,25 @@ class RealEngineTest {
     }
 
     @Test
+    void slotMovesAndMasterHandsOver() {
+        try (RedisCluster redis = real().config("cluster-node-timeout", "5000").start();
+                Jedis client = connect(redis.masterOf("b"))) {
+            ClusterNode target = redis.masterOfSlot(16_383);
+            client.set("b", "coat");
+
+            try (Fault move = redis.faults().moveSlot(3300, target)) {
+                assertThatThrownBy(() -> client.get("b")).hasMessage("ASK 3300 " + target.address());
+                assertThat(move.timesFired()).isOne();
+            }
+            redis.faults().failOver(target);
+
+            try (Jedis successor = connect(redis.await().masterOf("b").isNot(target))) {
+                assertThat(successor.get("b")).isEqualTo("coat");
+            }
+        }
+    }
+
+    @Test
     void missingProgramAndHistoryAreRefused() {
         assertThatThrownBy(real().defaultSettings(Map.of("embeddedredis.server", "nowhere"))::start)
                 .hasMessageStartingWith("embeddedredis.server: nowhere (expected: ");

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
@@ -27,14 +28,19 @@ import io.embeddedcluster.redis.internal.recording.RedisRecording;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
 import io.embeddedcluster.redis.internal.slots.NodeAddress;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Reply;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -44,6 +50,7 @@ public final class RedisEngine extends ServersEngine {
 
     private static final int BUS_PORT_DISTANCE = 10_000;
     private static final int MAX_PORT = 65_535;
+    private static final Duration REPLY_LIMIT = Duration.ofSeconds(5);
 
     private final List<NodeSlot<RedisNode>> slots = new ArrayList<>();
     private final List<NodeControl> nodes = new ArrayList<>();
@@ -300,6 +307,19 @@ public final class RedisEngine extends ServersEngine {
         @Override
         public Optional<ServerRole> role() {
             return slot.ask("say what it does", RedisNode::role);
+        }
+
+        @Override
+        public Optional<Reply> run(List<Bytes> request) {
+            AtomicReference<Optional<Reply>> reply = new AtomicReference<>(Optional.empty());
+            return slot.ask(
+                            "run " + request.get(0),
+                            node -> node.run(request, answer -> reply.set(Optional.of(answer))))
+                    .flatMap(node -> Polling.ask(
+                            slot.name() + " has answered",
+                            REPLY_LIMIT,
+                            () -> Objects.requireNonNull(reply.get()),
+                            answer -> answer.isPresent() || !slot.isResponsive()));
         }
 
         @Override

@@ -11,7 +11,7 @@ public final class RedisVocabulary implements Vocabulary {
     public Set<String> kinds() {
         return Vocabulary.words("""
             aof-truncated became-master became-replica cluster-down cluster-ok effect-refused lost-write
-            master-link-down master-timeout replica-attached snapshot-damaged
+            master-link-down master-timeout operation-unfinished replica-attached snapshot-damaged
             """);
     }
 

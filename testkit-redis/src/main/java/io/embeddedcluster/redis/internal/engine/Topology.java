@@ -5,6 +5,8 @@ import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.slots.SlotRange;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +35,19 @@ public final class Topology {
         /** {@return the master of a slot, in the opinion of this server} */
         Optional<SlotOwner> ownerOf(int number);
 
+        /** {@return the reply to a command of an operator, which no fault of clients hits; empty if the server ends meanwhile} */
+        Optional<Reply> run(List<Bytes> request);
+
+        /** {@return the port to which another server sends the keys of {@code MIGRATE}} */
+        default int migrationPort() {
+            return slot().address().getPort();
+        }
+
+        /** {@return the port at which a replica copies this server} */
+        default int replicationPort() {
+            return slot().address().getPort();
+        }
+
         /** {@return the address for clients} */
         default String address() {
             return slot().address().getHostString() + ":" + slot().address().getPort();
@@ -42,6 +57,11 @@ public final class Topology {
     /** Makes the topology of these servers. */
     public Topology(List<Server> servers) {
         this.servers = servers;
+    }
+
+    /** {@return the server with this number} */
+    public Server server(int number) {
+        return servers.get(number - 1);
     }
 
     /** {@return the number of the master that owns a slot; without a cluster, the number of the first master} */

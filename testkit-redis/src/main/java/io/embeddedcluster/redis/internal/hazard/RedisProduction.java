@@ -16,6 +16,8 @@ import io.embeddedcluster.internal.journal.Vocabulary;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.real.InstancePorts;
+import io.embeddedcluster.redis.internal.slots.HashSlot;
+import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The moments of the clients of Redis, and the hazards at these moments. */
 final class RedisProduction extends Production {
@@ -39,27 +40,28 @@ final class RedisProduction extends Production {
     /** A master has answered after this time, and the application has gone on. */
     private static final Duration UNREPLICATED = Duration.ofMillis(100);
 
-    private static final Duration LAG = Duration.ofSeconds(1);
+    /** Clients meet a planned change for this time. */
+    private static final Duration MAINTENANCE = Duration.ofMillis(300);
+
     private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(30);
 
     private final ServersEngine engine;
     private final Supplier<List<ClusterNode>> nodes;
     private final ServerFaults faults;
-    private final Optional<String> password;
+    private final Operator operator;
 
-    RedisProduction(
-            ServersEngine engine, Supplier<List<ClusterNode>> nodes, ServerFaults faults, Optional<String> password) {
-        super("redis.nodes", nodes);
-        this.engine = engine;
-        this.nodes = nodes;
+    RedisProduction(Operator operator, ServerFaults faults) {
+        super("redis.nodes", operator.nodes());
+        this.engine = operator.engine();
+        this.nodes = operator.nodes();
         this.faults = faults;
-        this.password = password;
+        this.operator = operator;
     }
 
     @Override
     public Map<String, String> properties(Map<String, Integer> ports) {
         Map<String, String> properties = new LinkedHashMap<>(super.properties(ports));
-        password.ifPresent(known -> properties.put("redis.password", known));
+        operator.layout().password().ifPresent(known -> properties.put("redis.password", known));
         return properties;
     }
 
@@ -142,11 +144,23 @@ final class RedisProduction extends Production {
                         scene.awaitTakeover();
                     }));
         }
-        if (engine.topology().masters().size() < nodes.get().size()) {
+        if (operator.layout().masterCount() > 1) {
+            hazards.add(Hazard.before(
+                            "move-slot",
+                            4,
+                            "the slot of the key moved from {node} to another master",
+                            api -> CommandNames.hasKeys(api) && role(api) != RequestRole.RECEIVES)
+                    .does(this::moveSlot)
+                    .with(SPARES_INPUT));
+        }
+        if (operator.layout().hasReplicas()) {
+            hazards.add(Hazard.before("fail-over", 4, "{node} handed its role to a replica", writes)
+                    .does(this::failOver)
+                    .with(SPARES_INPUT));
             hazards.add(Hazard.before("lag-replicas", 3, "the replicas of {node} fell one second behind", writes)
                     .does(this::lagReplicas)
                     .with(LEAVES_NO_TRACE));
-            if (engine.isCluster() && engine.topology().masters().size() >= 3) {
+            if (operator.layout().masterCount() >= 3) {
                 hazards.add(Hazard.before(
                                 "lose-master",
                                 3,
@@ -172,18 +186,39 @@ final class RedisProduction extends Production {
                 });
     }
 
-    private Set<ClusterNode> replicas(Scene scene) {
-        return engine.topology().replicasOf(scene.node().address()).stream()
-                .map(number -> nodes.get().get(number - 1))
-                .collect(Collectors.toSet());
+    /** The key of the request moves first, so the request meets {@code ASK}, or {@code TRYAGAIN} if it has further keys. */
+    private void moveSlot(Scene scene) {
+        Bytes key = Bytes.of(scene.request().named("key").stream().findFirst().orElse(""));
+        int slot = HashSlot.of(key);
+        // The first fault of a pair can still move the slot.
+        scene.await(FAILOVER_LIMIT, () -> engine.hasRecovered() && !SlotMove.isMoving(operator, slot));
+        SlotMove.targets(operator, slot).stream()
+                .findFirst()
+                .ifPresent(target -> keep(scene, faults.moveSlot(slot, target, List.of(key))));
+    }
+
+    /** A client with an old topology can send its request to a replica. Then the master of this replica hands its role over. */
+    private void failOver(Scene scene) {
+        scene.await(FAILOVER_LIMIT, engine::hasRecovered);
+        ClusterNode master = operator.masterOf(scene.node()).orElse(scene.node());
+        if (!operator.replicasOf(master).isEmpty()) {
+            keep(scene, faults.failOver(master));
+        }
+    }
+
+    private static void keep(Scene scene, Fault fault) {
+        try (fault) {
+            scene.release();
+            scene.sleep(MAINTENANCE);
+        }
     }
 
     private void lagReplicas(Scene scene) {
-        List<Fault> lags = replicas(scene).stream()
-                .map(replica -> faults.link(scene.node(), replica).latency(LAG))
+        List<Fault> lags = operator.replicasOf(scene.node()).stream()
+                .map(replica -> faults.lagReplica(replica, ServerFaults.LAG))
                 .toList();
         scene.release();
-        scene.sleep(LAG);
+        scene.sleep(ServerFaults.LAG);
         lags.forEach(Fault::close);
     }
 
@@ -191,7 +226,7 @@ final class RedisProduction extends Production {
     private void loseMaster(Scene scene) {
         ClusterNode master = scene.node();
         scene.await(FAILOVER_LIMIT, engine.topology()::isFullyReplicated);
-        Set<ClusterNode> replicas = replicas(scene);
+        List<ClusterNode> replicas = operator.replicasOf(master);
         if (replicas.isEmpty()) {
             return;
         }

@@ -1,32 +1,81 @@
 package io.embeddedcluster.redis.internal.hazard;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.redis.internal.slots.HashSlot;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Injects faults into Redis servers. Threading: any thread but an event loop. */
 public final class ServerFaults extends FaultInjector {
 
-    private final ServersEngine engine;
-    private final Supplier<List<ClusterNode>> nodes;
-    private final Optional<String> password;
+    /** How far a schedule or a hazard keeps a replica behind. */
+    static final Duration LAG = Duration.ofSeconds(1);
+
+    private final Operator operator;
+    private final ActiveFaults active;
 
     /** Makes the faults of running servers. */
-    public ServerFaults(
-            ServersEngine engine, ActiveFaults active, Supplier<List<ClusterNode>> nodes, Optional<String> password) {
+    public ServerFaults(ServersEngine engine, ActiveFaults active, Supplier<List<ClusterNode>> nodes, Layout layout) {
         super(engine, active, nodes);
-        this.engine = engine;
-        this.nodes = nodes;
-        this.password = password;
+        this.operator = new Operator(engine, nodes, layout);
+        this.active = active;
+    }
+
+    /**
+     * Begins to move a slot.
+     *
+     * @param firstKeys move at once; if the list is empty, half of the keys move
+     */
+    public Fault moveSlot(int slot, FaultTarget target, List<Bytes> firstKeys) {
+        ClusterNode master = node(target);
+        if (!operator.engine().isCluster()) {
+            throw new IllegalStateException("the servers have no slots to move (expected: a Redis Cluster)");
+        }
+        if (slot < 0 || slot >= HashSlot.COUNT) {
+            throw new IllegalArgumentException("slot: " + slot + " (expected: 0 to " + (HashSlot.COUNT - 1) + ")");
+        }
+        return active.add(
+                "move of slot " + slot + " to " + master.name(), SlotMove.begin(operator, slot, master, firstKeys));
+    }
+
+    /** Lets a replica take over from a master. */
+    public Fault failOver(FaultTarget master) {
+        return active.add("planned failover of " + master.name(), PlannedFailover.begin(operator, node(master)));
+    }
+
+    /** Delays everything that a replica gets from its present master. */
+    public Fault lagReplica(FaultTarget replica, Duration lag) {
+        ClusterNode master = operator.masterOf(node(replica))
+                .orElseThrow(() ->
+                        new IllegalArgumentException("replica: " + replica.name() + " (expected: a running replica)"));
+        return link(master, replica).latency(lag);
+    }
+
+    private ClusterNode node(FaultTarget target) {
+        operator.engine().requireOpen();
+        String name = nodeName(target);
+        return operator.nodes().get().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override
     protected Production production() {
-        return new RedisProduction(engine, nodes, this, password);
+        return new RedisProduction(operator, this);
+    }
+
+    @Override
+    protected ChaosTarget newTarget() {
+        return new RedisTarget(operator, active, this);
     }
 }

@@ -1,4 +1,4 @@
-/** The moments of the clients of Redis, and their hazards. */
+/** The faults that only Redis has, which begin at {@code ServerFaults}, and the hazards at the moments of its clients. Threading: any thread but an event loop. */
 @NullMarked
 package io.embeddedcluster.redis.internal.hazard;
 

@@ -59,6 +59,22 @@ final class RedisCommands {
                 "freeze-topology <node>",
                 1,
                 words -> redis.faults().on(node(words.get(0))).freezeTopology().description());
+        commands.ask(
+                "move-slot <slot> <target>",
+                2,
+                words -> redis.faults()
+                        .moveSlot(Quantities.count("slot", words.get(0), 0), node(words.get(1)))
+                        .description());
+        commands.ask(
+                "fail-over <master>",
+                1,
+                words -> redis.faults().failOver(node(words.get(0))).description());
+        commands.ask(
+                "lag-replica <replica> <time>",
+                2,
+                words -> redis.faults()
+                        .lagReplica(node(words.get(0)), Quantities.time(words.get(1)))
+                        .description());
     }
 
     private String await(List<String> words) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** One run of a Redis server on its host. */
@@ -74,6 +75,12 @@ public final class RedisNode implements NodeProgram {
             replies.put(subcommand, server.runInside(new ClientState(0, ""), request));
         }
         return new FrozenTopology.Picture(replies);
+    }
+
+    /** Runs a command of an operator, which passes no connection. The reply can come later. */
+    public RedisNode run(List<Bytes> request, Consumer<Reply> answer) {
+        server.execute(new ClientState(0, ""), request, answer);
+        return this;
     }
 
     /** {@return the keys of a request; the server need not run} */

@@ -9,6 +9,7 @@ import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.slots.SlotRange;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Reply;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,24 +36,46 @@ record RealServer(NodeSlot<RealServerNode> slot, ServerPorts ports, ServerPlan p
 
     /** {@return the reply with the ports for clients; empty if the server is down or paused, or ends meanwhile} */
     Optional<String> ask(String... request) {
+        return send(Stream.of(request).map(Bytes::of).toList())
+                .map(reply -> translation.forClient(
+                        StandardCharsets.UTF_8.decode(reply).toString()));
+    }
+
+    @Override
+    public Optional<Reply> run(List<Bytes> request) {
+        return send(request).map(ReplyFrames::parse);
+    }
+
+    /** The announced port accepts only replicas and the cluster bus. */
+    @Override
+    public int migrationPort() {
+        return ports.process();
+    }
+
+    @Override
+    public int replicationPort() {
+        return ports.announced();
+    }
+
+    private Optional<ByteBuffer> send(List<Bytes> request) {
         if (!ProcessNodes.isReady(slot)) {
             return Optional.empty();
         }
         try (Socket socket = new Socket(InetAddress.getAllByName(LiveNodes.ADDRESS)[0], ports.process())) {
             socket.setSoTimeout(ANSWER_MILLIS);
             if (plan.password().isPresent()) {
-                exchange(socket, "AUTH", plan.password().get());
+                exchange(
+                        socket,
+                        List.of(Bytes.of("AUTH"), Bytes.of(plan.password().get())));
             }
-            return Optional.of(translation.forClient(exchange(socket, request)));
+            return Optional.of(exchange(socket, request));
         } catch (IOException hasEnded) {
             return Optional.empty();
         }
     }
 
-    private static String exchange(Socket socket, String... request) throws IOException {
-        Channels.newChannel(socket.getOutputStream())
-                .write(RedisConversation.encode(
-                        Stream.of(request).map(Bytes::of).toList()));
+    private static ByteBuffer exchange(Socket socket, List<Bytes> request) throws IOException {
+        Channels.newChannel(socket.getOutputStream()).write(RedisConversation.encode(request));
         Frames replies = new ReplyFrames();
         byte[] piece = new byte[8_192];
         for (int length = socket.getInputStream().read(piece);
@@ -61,7 +84,7 @@ record RealServer(NodeSlot<RealServerNode> slot, ServerPorts ports, ServerPlan p
             replies.add(ByteBuffer.wrap(piece, 0, length));
             Optional<ByteBuffer> reply = replies.next();
             if (reply.isPresent()) {
-                return StandardCharsets.UTF_8.decode(reply.get()).toString();
+                return reply.get();
             }
         }
         throw new EOFException();

@@ -2,11 +2,14 @@ package io.embeddedcluster.redis.internal.real;
 
 import io.embeddedcluster.internal.engine.process.Frames;
 import io.embeddedcluster.internal.host.HeapShare;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Reply;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Cuts the bytes of a Redis server into replies, in RESP2 or RESP3. Threading: one thread. */
 final class ReplyFrames implements Frames {
@@ -88,6 +91,30 @@ final class ReplyFrames implements Frames {
             at = length < 0 ? at : lineEnd + length + 2;
         }
         return words;
+    }
+
+    /** Reads one whole reply in RESP2, and moves the position of the buffer behind it. */
+    static Reply parse(ByteBuffer frame) {
+        byte type = frame.get();
+        int lineEnd = lineEnd(frame, frame.position());
+        String line = text(frame, frame.position(), lineEnd - 2);
+        frame.position(lineEnd);
+        return switch (type) {
+            case '+' -> new Reply.Status(line);
+            case '-' -> Reply.error(line);
+            case ':' -> Reply.of(Long.parseLong(line));
+            case '$' -> line.equals("-1") ? Reply.NULL : bulk(frame, Integer.parseInt(line));
+            default ->
+                Reply.of(IntStream.range(0, Integer.parseInt(line))
+                        .mapToObj(index -> parse(frame))
+                        .toList());
+        };
+    }
+
+    private static Reply bulk(ByteBuffer frame, int length) {
+        byte[] content = new byte[length];
+        frame.get(content).position(frame.position() + 2);
+        return Reply.of(Bytes.wrap(content));
     }
 
     /** {@return the index after the next line feed; -1 if there is none} */

@@ -70,6 +70,13 @@ class RedisProgramTest {
         assertThat(ask("moved " + master + " GET b redis-2")).startsWith("ok answer MOVED 3300 127.0.0.1:");
         assertThat(ask("freeze-topology redis-2")).isEqualTo("ok frozen topology at [redis-2]");
         assertThat(ask("heal")).startsWith("ok");
+        assertThat(ask("move-slot 0 redis-2")).isEqualTo("ok move of slot 0 to redis-2");
+        assertThat(ask("lag-replica redis-5 10ms")).startsWith("ok ").contains("redis-2->redis-5");
+        assertThat(ask("heal")).startsWith("ok");
+        assertThat(ask("await master 0")).isEqualTo("ok redis-2");
+        assertThat(ask("fail-over redis-3")).isEqualTo("ok planned failover of redis-3");
+        assertThat(ask("await master 16383")).isEqualTo("ok redis-6");
+        assertThat(ask("fail-over redis-3")).startsWith("error master: redis-3 (expected: ");
         assertThat(ask("drop-response " + master + " SET once key=other")).startsWith("ok ");
         String address = nodes.substring("redis.nodes=".length()).split(",", -1)[1];
         try (RedisClusterClient client = RedisClusterClient.create(HostAndPort.from(address))) {
