@@ -4,8 +4,6 @@ import static io.embeddedcluster.internal.hazard.Hazard.Trait.LEAVES_NO_TRACE;
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.NEEDS_INSTANCE;
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.SPARES_INPUT;
 
-import io.embeddedcluster.fault.ClusterFaults;
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
@@ -129,13 +127,10 @@ final class Hazards {
                 .decides(new Verdict.Drop())
                 .with(SPARES_INPUT)
                 .does(scene -> {
-                    ClusterFaults faults = member.faults();
-                    List<? extends ClusterNode> nodes = member.cluster().nodes();
-                    List<Fault> refusals =
-                            nodes.stream().map(faults.clients()::refusedBy).toList();
-                    nodes.forEach(node -> faults.clients().to(node).reset());
-                    scene.sleep(VERY_LATE);
-                    refusals.forEach(Fault::close);
+                    Fault refusal = member.faults().outage();
+                    try (refusal) {
+                        scene.sleep(VERY_LATE);
+                    }
                 });
         Hazard restart = Hazard.after("restart-server", 5, "{node} was killed and started again", REQUESTS)
                 .decides(new Verdict.Drop())
