@@ -14,13 +14,18 @@ import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +36,9 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Explorations with Redis alone. The corpus in {@code testkit-examples} shows what they find. */
@@ -194,6 +201,85 @@ class ExploreTestTest {
                     return false;
                 }
             });
+        }
+    }
+
+    @Test
+    void lostWriteOfTheTestItselfIsNoFind() {
+        EngineExecutionResults results = run(SetupTestCase.class);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(summary(results)).contains("the error reached the test's own call: lose-master [1]");
+    }
+
+    @EmbeddedRedis(config = "cluster-node-timeout=500")
+    static class SetupTestCase {
+        @ExploreTest(
+                seconds = 1,
+                except = {"answer", "close", "lag", "GET", "fail-over", "move-slot"})
+        void test(RedisCluster redis, RedisClusterClient client) {
+            client.set("stock", "100");
+            redis.await().isFullyReplicated();
+            redis.await().isServed();
+            assertThat(client.get("stock")).isEqualTo("100");
+        }
+    }
+
+    @Test
+    void subscriberThatLosesItsConnectionDoesNotDisturbTheOtherSubscribers() {
+        EngineExecutionResults results = run(SubscribersTestCase.class);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(summary(results)).contains("  passed: lose-message [");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class SubscribersTestCase {
+        @ExploreTest(seconds = 1, except = "PUBLISH")
+        void test(RedisCluster redis, RedisClient client) {
+            List<Jedis> subscribers = Stream.generate(() -> new Jedis(HostAndPort.from(redis.addresses())))
+                    .limit(3)
+                    .toList();
+            subscribers.forEach(subscriber -> subscriber.sendCommand(Protocol.Command.SUBSCRIBE, "news"));
+            assertThat(client.publish("news", "a sale")).isEqualTo(3);
+            subscribers.forEach(Jedis::close);
+        }
+    }
+
+    @Test
+    void waitThatAFaultHasUsedUpIsNoFindAlthoughTheTestClosesItsApplication() {
+        EngineExecutionResults results = run(ClosingTestCase.class);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(summary(results))
+                .contains("the test judged before the application had finished: very-late-answer [1]", "\nHint: ");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class ClosingTestCase {
+        @ExploreTest(
+                seconds = 1,
+                except = {"lose", "close", "outage", "restart", "loading"})
+        void test(RedisCluster redis) throws IOException {
+            HostAndPort server = HostAndPort.from(redis.addresses());
+            try (Socket application = new Socket(server.getHost(), server.getPort())) {
+                application.getOutputStream().write("SADD cart coat\r\n".getBytes(StandardCharsets.UTF_8));
+                CompletableFuture<Integer> answer = CompletableFuture.supplyAsync(() -> firstByte(application));
+                try {
+                    redis.await().atMost(Duration.ofSeconds(4)).until("the answer has come", answer::isDone);
+                } finally {
+                    // The application ends only after the fault.
+                    redis.await().atMost(Duration.ofSeconds(30)).until("the application has ended", answer::isDone);
+                }
+            }
+        }
+
+        private static int firstByte(Socket socket) {
+            try {
+                return socket.getInputStream().read();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.moment.Census;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public final class Exploration {
             if (isStopped || (isTimeOver() && runCount > lessons.size())) {
                 break;
             }
-            if (isNews(planned)) {
+            if (Objects.requireNonNull(ends.get(planned)).result() == Result.NOT_TRIED && isNews(planned)) {
                 FaultRun run = new FaultRun(
                         planned.name(), planned, new FaultRun.Patience(suspicious(), suspicious()), Optional.empty());
                 open.add(new OpenRun(run, runCount + 1, begin(run)));
@@ -103,9 +104,13 @@ public final class Exploration {
     }
 
     private void plan(QuietRun.Lesson second, JoinedWorld world) {
-        Plan.of(lessons.get(0).census().sharedWith(second.census()), spec.except()).stream()
+        List<Census.Moment> moments = lessons.get(0).census().sharedWith(second.census());
+        Plan.of(moments, spec.except()).stream()
                 .filter(spec.shard()::has)
                 .forEach(planned -> ends.put(planned, new FaultRun.End(Result.NOT_TRIED)));
+        Plan.spared(moments).stream()
+                .filter(spec.shard()::has)
+                .forEach(planned -> ends.put(planned, new FaultRun.End(Result.SPARED)));
         page = Explored.pageOf(spec.test(), world);
         lessons.add(second);
     }

@@ -83,8 +83,7 @@ final class FaultRun extends Run {
                 .toList();
         Trail trail = Trail.around(ambushes.get(0), world.moments());
         List<Fault> faults = ambushes.stream().map(Ambush::arm).toList();
-        Optional<Judged> ofTest = watched(trial, ambushes)
-                .map(failure -> new Judged(judge(failure, world, fired(ambushes), trail), failure));
+        Optional<Judged> ofTest = watched(trial, ambushes, trail);
         trail.close();
         Optional<Judged> ofFaults = undo(faults);
         Optional<Judged> judged =
@@ -98,13 +97,11 @@ final class FaultRun extends Run {
         end = new End(fired.size() < ambushes.size() ? Result.NOT_REACHED : Result.PASSED);
     }
 
-    private static Result judge(Throwable failure, JoinedWorld world, List<Ambush> fired, Trail trail) {
+    private static Result judge(Throwable failure, JoinedWorld world, Judge judge) {
         if (failure instanceof Dismissal) {
             return Result.UNKNOWN;
         }
-        return fired.isEmpty() || hasDeaths(world)
-                ? Result.FOUND
-                : new Judge(world.moments(), fired, trail).of(failure);
+        return judge.fired().isEmpty() || hasDeaths(world) ? Result.FOUND : judge.of(failure);
     }
 
     /** {@return the failure of a fault; if a single fault cannot start an instance again, the application is to blame} */
@@ -128,7 +125,7 @@ final class FaultRun extends Run {
         return deaths.stream().findFirst();
     }
 
-    private Optional<Throwable> watched(Trial trial, List<Ambush> ambushes) {
+    private Optional<Judged> watched(Trial trial, List<Ambush> ambushes, Trail trail) {
         JoinedWorld world = trial.world();
         long beginNanos = System.nanoTime();
         Watchdog watchdog = new Watchdog(
@@ -140,10 +137,12 @@ final class FaultRun extends Run {
             trial.proceed();
             return Optional.empty();
         } catch (Throwable failure) {
-            return Optional.of(watchdog.place()
+            Throwable seen = watchdog.place()
                     .<Throwable>map(NoProgressError::new)
                     .filter(stop -> !(failure instanceof CheckFailedError) && !Judge.isWait(failure))
-                    .orElse(failure));
+                    .orElse(failure);
+            Judge judge = new Judge(world.moments(), fired(ambushes), trail, watchdog.stayBefore(failure));
+            return Optional.of(new Judged(judge(seen, world, judge), seen));
         }
     }
 

@@ -92,8 +92,10 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
     }
 
     private String consequence() {
-        String text = words(failure);
-        String line = (Judge.isWait(failure) ? text.lines().findFirst().orElse("") : text).replaceAll("\\s+", " ");
+        // Awaitility's own text begins with the name of a lambda.
+        Throwable told = Judge.isWait(failure) && failure.getCause() instanceof AssertionError wrong ? wrong : failure;
+        String text = words(told);
+        String line = (Judge.isWait(told) ? text.lines().findFirst().orElse("") : text).replaceAll("\\s+", " ");
         return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "…" : line;
     }
 
@@ -114,13 +116,14 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
         return String.join("; ", facts);
     }
 
-    /** {@return the first request after the fault that a server has answered with an error} */
+    /** {@return the first request after the fault about the same key or znode that a server has answered with an error} */
     private Optional<String> firstRefusal() {
         long faultMicros = fired.get(0).firedMicros();
         return world().timeline().operations().stream()
                 .filter(operation -> operation.beginMicros() > faultMicros
                         && operation.outcome() == Outcome.FAIL
-                        && !operation.subject().isEmpty())
+                        && !operation.subject().isEmpty()
+                        && fired.get(0).isAbout(operation.subject()))
                 .findFirst()
                 .map(operation -> operation.node() + " refused " + operation.function() + " of " + operation.subject()
                         + " (" + operation.detail() + ")");

@@ -13,13 +13,21 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides whether the failure of a run with faults can be a bug of the application. In doubt, the failure does not count. */
-record Judge(Moments moments, List<Ambush> fired, Trail trail) {
+/**
+ * Decides whether the failure of a run with faults can be a bug of the application. In doubt, the failure does not count.
+ *
+ * @param stay of the test in the line that has failed
+ */
+record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog.Stay> stay) {
 
     /** A client can need this long to connect again. */
     private static final Duration AFTERMATH = Duration.ofMillis(2_500);
+
+    /** A fault of this length takes a noticeable part of a test's wait, and a line that takes so long is a wait. */
+    private static final Duration LONG = Duration.ofSeconds(1);
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -37,6 +45,9 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail) {
         List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(20)
                 .toList();
+        if (fired.stream().anyMatch(Ambush::hasHitTheTest)) {
+            return Result.REACHED_THE_TEST;
+        }
         if (failure instanceof NoProgressError) {
             return Result.FOUND;
         }
@@ -82,9 +93,15 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail) {
         return moments.applications().isEmpty();
     }
 
+    private boolean hasFaultUsedUpTheWait() {
+        return stay.filter(wait -> wait.endNanos() - wait.beginNanos() >= LONG.toNanos()).stream()
+                .anyMatch(
+                        wait -> fired.stream().anyMatch(fault -> fault.overshadows(wait.endNanos(), LONG, AFTERMATH)));
+    }
+
     /** {@return whether the application does more work after the failure, or might have done} */
     private boolean goesOn() {
-        if (mayHaveClosedItsApplication() && fired.stream().anyMatch(Ambush::isLasting)) {
+        if (mayHaveClosedItsApplication() && (fired.stream().anyMatch(Ambush::isLasting) || hasFaultUsedUpTheWait())) {
             return true;
         }
         long before = moments.progressCount();

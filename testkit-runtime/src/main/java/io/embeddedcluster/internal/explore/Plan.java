@@ -69,12 +69,29 @@ final class Plan {
         return varied.stream().sorted(BY_RANK).map(Ranked::planned);
     }
 
+    /** {@return one case for each hazard that the exploration leaves out, because it would hit the input of the test} */
+    static List<Case> spared(List<Census.Moment> moments) {
+        return moments.stream()
+                .flatMap(moment -> moment.hazards().stream()
+                        .filter(hazard -> isSpared(moment, hazard))
+                        .map(hazard -> new Case("first", List.of(new Ambush.Aim(moment.name(), 1, hazard.name())))))
+                .toList();
+    }
+
+    private static boolean isSpared(Census.Moment moment, Hazard hazard) {
+        return moment.isInput() && hazard.traits().contains(Hazard.Trait.SPARES_INPUT);
+    }
+
+    private static Stream<Hazard> allowed(Census.Moment moment) {
+        return moment.hazards().stream().filter(hazard -> !isSpared(moment, hazard));
+    }
+
     private static boolean isNamed(Case planned, String name) {
         return planned.faults().contains(name) || planned.moment().contains(name);
     }
 
     private static Stream<Ranked> singles(Census.Moment moment) {
-        return moment.hazards().stream()
+        return allowed(moment)
                 .flatMap(hazard -> calls(moment, hazard).entrySet().stream()
                         .map(call -> new Ranked(
                                 hazard.rank()
@@ -103,7 +120,7 @@ final class Plan {
 
     /** The second fault hits the next occurrence of the moment, which is the retry or the recovery. */
     private static Stream<Case> pairs(Census.Moment moment) {
-        List<Hazard> best = moment.hazards().stream()
+        List<Hazard> best = allowed(moment)
                 .filter(hazard -> hazard.rank() <= LAST_RANK_OF_PAIRS
                         && moment.role() != RequestRole.READS
                         && moment.counts().containsKey(hazard.side()))

@@ -10,7 +10,9 @@ enum Result {
     JUDGED_EARLY("the test judged before the application had finished"),
     UNKNOWN("no result"),
     NOT_REACHED("not reached"),
-    NOT_TRIED("not tried");
+    NOT_TRIED("not tried"),
+    SPARED(
+            "left out, because the test itself seems to send this message; if the application sends it, use world.application");
 
     final String words;
 

@@ -42,6 +42,9 @@ public record Summary(String test, Shard shard, int runCount, Duration time, Lis
         StringBuilder text = new StringBuilder(
                 title + rows.size() + " cases, " + runCount + " runs in " + time.toSeconds() + " s\n");
         byResult(rows).forEach((result, some) -> text.append("  " + some.size() + " " + result.words + "\n"));
+        if (rows.stream().anyMatch(row -> row.result() == Result.JUDGED_EARLY)) {
+            text.append("Hint: with waits of 15 seconds or more, the test can judge more cases.\n");
+        }
         rows.stream()
                 .filter(row -> row.result() == Result.FOUND)
                 .forEach(row -> text.append("Find: " + row.failure() + "\n"));

@@ -43,6 +43,8 @@ public record Hazard(
         NEEDS_INSTANCE,
         /** Even a correct sender can lose or double a message. So the hazard spares the messages with which a test begins. */
         SPARES_INPUT,
+        /** The client gets no error, although its write is lost. So a failure does not count if the write was the test's own call. */
+        LOSES_SILENTLY,
         /** Servers, members and sessions stay as they are, so nothing has to recover. */
         LEAVES_NO_TRACE
     }

@@ -60,6 +60,11 @@ public class Production {
         return RequestRole.WRITES;
     }
 
+    /** {@return how the names of the classes begin through which a test reads or writes} Threading: any thread. */
+    public List<String> clientPackages() {
+        return List.of();
+    }
+
     /** {@return the hazards that only this system has, as far as its engine can inject them} */
     public List<Hazard> hazards() {
         return List.of();

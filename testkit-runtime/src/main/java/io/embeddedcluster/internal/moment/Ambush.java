@@ -1,10 +1,7 @@
 package io.embeddedcluster.internal.moment;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.Disturbance;
@@ -12,7 +9,6 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.RequestRole;
-import io.embeddedcluster.internal.hazard.Scene;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.world.Instance;
@@ -27,7 +23,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,16 +33,6 @@ import org.jspecify.annotations.Nullable;
 /** One hazard that waits for one occurrence of a moment. Threading: any thread but an event loop. */
 public final class Ambush implements Moments.Listener {
 
-    /** The clients of a server learn of most faults with their next heartbeat, which comes after three seconds. */
-    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(8);
-
-    /** An application that makes no progress for this time has done its present work. */
-    private static final Duration QUIET = Duration.ofMillis(300);
-
-    /** After so many steps of the others, the work of a zombie is stale. */
-    private static final int TAKEOVER_STEPS = 2;
-
-    private static final Duration QUIET_LIMIT = Duration.ofSeconds(2);
     private static final Duration ACTION_LIMIT = Duration.ofMinutes(2);
     private static final Duration BETWEEN_CHECKS = Duration.ofMillis(100);
 
@@ -57,13 +42,14 @@ public final class Ambush implements Moments.Listener {
     private final Map<ClusterParts, List<Hazard>> ofRequests = new ConcurrentHashMap<>();
     private final List<Hazard> ofEffects;
     private final @Nullable ThreadGroup group = Thread.currentThread().getThreadGroup();
+    private final TestStack test = new TestStack();
     private final AtomicLong count = new AtomicLong();
-    private final HeldRequests held = new HeldRequests();
-    private final CountDownLatch released = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile @Nullable String story;
     private volatile @Nullable Occurrence hit;
     private volatile long firedMicros;
+    private volatile long firedNanos;
+    private volatile boolean hasHitTheTest;
     private volatile OptionalLong overNanos = OptionalLong.empty();
     private volatile boolean isAnswerWithheld;
     private volatile boolean wasJudgedEarly;
@@ -152,6 +138,25 @@ public final class Ambush implements Moments.Listener {
         return firedMicros;
     }
 
+    /** {@return whether the fault has lost a write that the test method itself has made} */
+    public boolean hasHitTheTest() {
+        return hasHitTheTest;
+    }
+
+    /** {@return whether the fault has lasted at least this long, and had not been over for the aftermath at a time of {@link System#nanoTime}} */
+    public boolean overshadows(long nanos, Duration leastLength, Duration aftermath) {
+        long endNanos = overNanos.orElse(System.nanoTime());
+        return endNanos - firedNanos >= leastLength.toNanos() && nanos - endNanos < aftermath.toNanos();
+    }
+
+    /** {@return whether the fault has withheld the answer to a request about this subject} */
+    public boolean isAbout(String subject) {
+        return isAnswerWithheld
+                && hit().stream()
+                        .flatMap(known -> known.subjects().stream())
+                        .anyMatch(known -> known.name().equals(subject));
+    }
+
     Aim aim() {
         return aim;
     }
@@ -197,17 +202,21 @@ public final class Ambush implements Moments.Listener {
                                 : ofRequests.computeIfAbsent(occurrence.member(), Hazards::ofRequests))
                 .filter(hazard -> hazard.name().equals(aim.hazard()) && hazard.side() == occurrence.side())
                 .findFirst();
-        if (found.isEmpty() || count.incrementAndGet() != aim.call() || !begin(found.get(), occurrence)) {
+        if (found.isEmpty() || count.incrementAndGet() != aim.call()) {
+            return Optional.empty();
+        }
+        Stage stage = new Stage(moments, occurrence, aim.toString(), () -> isClosed);
+        if (!begin(found.get(), occurrence, stage)) {
             return Optional.empty();
         }
         if (occurrence.isEffect()) {
-            boolean unusedIsReleased = UninterruptibleWait.on(released, ACTION_LIMIT);
+            stage.awaitRelease(ACTION_LIMIT);
             return Optional.empty();
         }
-        return Optional.of(found.get().verdict().orElse(new Verdict.Hold(held)));
+        return Optional.of(found.get().verdict().orElse(stage.hold()));
     }
 
-    private synchronized boolean begin(Hazard hazard, Occurrence occurrence) {
+    private synchronized boolean begin(Hazard hazard, Occurrence occurrence, Stage stage) {
         if (isClosed) {
             return false;
         }
@@ -220,12 +229,16 @@ public final class Ambush implements Moments.Listener {
                                 occurrence.instance().map(Instance::name).orElse(""));
         isAnswerWithheld =
                 !occurrence.isEffect() && hazard.side() == Hazard.Side.AFTER && occurrence.role() != RequestRole.READS;
+        hasHitTheTest = hazard.traits().contains(Hazard.Trait.LOSES_SILENTLY)
+                && occurrence.instance().isEmpty()
+                && test.callsDirectly(occurrence.member().production().clientPackages());
+        firedNanos = System.nanoTime();
         hit = occurrence;
         firedMicros = moments.members().get(0).engine().journal().nowMicros();
         story = told;
         occurrence.member().engine().record("fault-fired", told);
         // The thread must not join the group of an instance, whose threads a kill interrupts.
-        Thread thread = new Thread(group, () -> act(hazard, new Stage(occurrence)), "embedded-cluster-fault");
+        Thread thread = new Thread(group, () -> act(hazard, stage), "embedded-cluster-fault");
         thread.setDaemon(true);
         thread.start();
         return true;
@@ -234,16 +247,11 @@ public final class Ambush implements Moments.Listener {
     private void act(Hazard hazard, Stage stage) {
         try {
             boolean needsRecovery = !hazard.traits().contains(Hazard.Trait.LEAVES_NO_TRACE);
-            int population = needsRecovery ? population() : 0;
+            int population = needsRecovery ? stage.population() : 0;
             hazard.action().ifPresent(action -> action.accept(stage));
             if (needsRecovery) {
                 stage.release();
-                stage.await(
-                        RECOVERY_LIMIT,
-                        () -> moments.members().stream()
-                                        .allMatch(member -> member.target().hasRecovered())
-                                && population() >= population
-                                && isCalm());
+                stage.awaitRecovery(population);
             }
         } catch (RuntimeException e) {
             problem = new IllegalStateException(aim + " has failed: " + e.getMessage(), e);
@@ -252,16 +260,6 @@ public final class Ambush implements Moments.Listener {
             stage.release();
             ended.countDown();
         }
-    }
-
-    private int population() {
-        return moments.members().stream()
-                .mapToInt(member -> member.production().population())
-                .sum();
-    }
-
-    private boolean isCalm() {
-        return moments.members().stream().allMatch(member -> member.production().isCalm());
     }
 
     /** A test usually waits for a number of effects. After a fault, repeated effects can reach this number early, or can still come. */
@@ -288,7 +286,8 @@ public final class Ambush implements Moments.Listener {
 
     private List<Finding> judgeAfterRecovery(Supplier<List<Finding>> check) {
         Polling.await("the fault is over", ACTION_LIMIT, () -> !isLasting());
-        Polling.await("the application is quiet", QUIET_LIMIT, () -> silence().compareTo(QUIET) >= 0);
+        Polling.await(
+                "the application is quiet", Stage.QUIET_LIMIT, () -> silence().compareTo(Stage.QUIET) >= 0);
         return Polling.ask(
                 "the missing effects have come",
                 ACTION_LIMIT,
@@ -299,66 +298,5 @@ public final class Ambush implements Moments.Listener {
                                 "the application is silent",
                                 BETWEEN_CHECKS,
                                 () -> silence().compareTo(patience) >= 0));
-    }
-
-    private final class Stage implements Scene {
-        private final Occurrence occurrence;
-        private final long progressBefore = moments.progressCount();
-
-        Stage(Occurrence occurrence) {
-            this.occurrence = occurrence;
-        }
-
-        @Override
-        public EdgeRequest request() {
-            return occurrence.request();
-        }
-
-        @Override
-        public ClusterNode node() {
-            return occurrence.member().cluster().nodes().stream()
-                    .filter(node -> node.name().equals(occurrence.node()))
-                    .findFirst()
-                    .orElseThrow();
-        }
-
-        @Override
-        public Instance instance() {
-            return occurrence.instance().orElseThrow();
-        }
-
-        @Override
-        public void release() {
-            held.release();
-            released.countDown();
-        }
-
-        @Override
-        public void sleep(Duration time) {
-            await(time, () -> false);
-        }
-
-        @Override
-        public void await(Duration limit, BooleanSupplier condition) {
-            Polling.await(aim.toString(), limit, () -> isClosed || condition.getAsBoolean());
-        }
-
-        @Override
-        public void awaitOthers() {
-            awaitQuiet(() -> false);
-        }
-
-        @Override
-        public void awaitTakeover() {
-            awaitQuiet(() -> moments.progressCount() >= progressBefore + TAKEOVER_STEPS);
-        }
-
-        private void awaitQuiet(BooleanSupplier isEnough) {
-            await(RECOVERY_LIMIT, Ambush.this::isCalm);
-            await(QUIET, isEnough);
-            await(
-                    QUIET_LIMIT,
-                    () -> isEnough.getAsBoolean() || moments.sinceProgress().compareTo(QUIET) >= 0);
-        }
     }
 }

@@ -27,6 +27,9 @@ public final class Census implements Moments.Listener, AutoCloseable {
     /** Further names are left out. Their occurrences still count for the names without a subject. */
     private static final int MOST_NAMES = 2_000;
 
+    /** A look at the stacks of all threads takes about a millisecond. */
+    private static final int MOST_LOOKS = 10;
+
     /** If one kind of request of one client has more subjects, all of them are one moment. */
     private static final int MOST_SUBJECTS = 6;
 
@@ -35,8 +38,10 @@ public final class Census implements Moments.Listener, AutoCloseable {
      *
      * @param counts how often each side came, at least
      * @param hazards what can happen at the moment
+     * @param isInput whether the test itself seems to send the message
      */
-    public record Moment(String name, RequestRole role, Map<Hazard.Side, Integer> counts, List<Hazard> hazards) {}
+    public record Moment(
+            String name, RequestRole role, Map<Hazard.Side, Integer> counts, List<Hazard> hazards, boolean isInput) {}
 
     private static final class Tally {
         private final Occurrence first;
@@ -54,9 +59,13 @@ public final class Census implements Moments.Listener, AutoCloseable {
     private final Map<String, List<Hazard>> hazards = new HashMap<>();
     private final Set<String> sentFirst = new HashSet<>();
     private final Set<String> received = new LinkedHashSet<>();
+    private final Set<String> receivers = new HashSet<>();
+    private final TestStack test = new TestStack();
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
     private long stepCount;
+    private int lookCount;
+    private boolean hasTestReceived;
 
     private Census(Moments moments) {
         this.moments = moments;
@@ -85,10 +94,26 @@ public final class Census implements Moments.Listener, AutoCloseable {
             note(lists, occurrence);
         } else if (occurrence.role() == RequestRole.RECEIVES) {
             note(received, occurrence);
+            noteReceiver(occurrence);
         } else if (occurrence.role() == RequestRole.SENDS && received.isEmpty()) {
             note(sentFirst, occurrence);
         }
         return Optional.empty();
+    }
+
+    private void noteReceiver(Occurrence occurrence) {
+        if (receivers.size() < 2) {
+            receivers.add(occurrence.request().clientId());
+        }
+        if (!hasTestReceived && receivers.size() == 1 && occurrence.instance().isEmpty() && lookCount++ < MOST_LOOKS) {
+            hasTestReceived =
+                    test.callsFromItsClass(occurrence.member().production().clientPackages());
+        }
+    }
+
+    /** {@return whether the only consumer belongs to the test, so that the application is the sender} */
+    private boolean doesOnlyTheTestReceive() {
+        return hasTestReceived && receivers.size() == 1 && !receivers.contains("") && lists.isEmpty();
     }
 
     private static void note(Set<String> names, Occurrence occurrence) {
@@ -116,24 +141,19 @@ public final class Census implements Moments.Listener, AutoCloseable {
             Stream.of(bySubject, wide, widest)
                     .forEach(tallies -> tallies.forEach((name, tally) -> hazards.put(
                             name,
-                            suitable(
-                                    tally,
-                                    tally.first.isEffect()
-                                            ? ofEffects
-                                            : ofRequests.getOrDefault(tally.first.member(), List.of())))));
+                            tally.first
+                                    .suitable(
+                                            tally.first.isEffect()
+                                                    ? ofEffects
+                                                    : ofRequests.getOrDefault(tally.first.member(), List.of()))
+                                    .toList())));
         }
-    }
-
-    private List<Hazard> suitable(Tally tally, List<Hazard> all) {
-        return tally.first
-                .suitable(all)
-                .filter(hazard -> !(isInput(tally.first) && hazard.traits().contains(Hazard.Trait.SPARES_INPUT)))
-                .toList();
     }
 
     /** {@return whether the test itself seems to send the message: a client receives such messages, but no client had received a message before} */
     private boolean isInput(Occurrence occurrence) {
         return occurrence.instance().isEmpty()
+                && !doesOnlyTheTestReceive()
                 && occurrence.role() == RequestRole.SENDS
                 && occurrence.subjects().stream()
                         .anyMatch(subject -> sentFirst.contains(subject.name()) && received.contains(subject.name()));
@@ -203,6 +223,9 @@ public final class Census implements Moments.Listener, AutoCloseable {
 
     /** {@return the ids of the clients with which the test seems to read the output of the application: they receive only what is no input} */
     private Set<String> verifiers() {
+        if (doesOnlyTheTestReceive()) {
+            return receivers;
+        }
         Map<Boolean, Set<String>> byInput = bySubject.values().stream()
                 .map(tally -> tally.first)
                 .filter(first -> first.role() == RequestRole.RECEIVES
@@ -225,7 +248,14 @@ public final class Census implements Moments.Listener, AutoCloseable {
             Optional.ofNullable(others.get(name))
                     .ifPresent(other -> counts.replaceAll(
                             (side, count) -> Math.min(count, other.counts.getOrDefault(side, count))));
-            shared.put(name, new Moment(name, tally.first.role(), counts, hazards.getOrDefault(name, List.of())));
+            shared.put(
+                    name,
+                    new Moment(
+                            name,
+                            tally.first.role(),
+                            counts,
+                            hazards.getOrDefault(name, List.of()),
+                            isInput(tally.first)));
         }
     }
 }

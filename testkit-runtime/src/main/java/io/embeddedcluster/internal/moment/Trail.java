@@ -29,7 +29,11 @@ public final class Trail implements Moments.Listener, AutoCloseable {
 
     /** @param kind the same for steps that differ only in numbers */
     private record Step(
-            String actor, boolean isOfInstance, String text, String kind, boolean isEffect, boolean isRead) {
+            String actor, boolean isOfInstance, String text, String kind, boolean isEffect, RequestRole role) {
+
+        boolean isRead() {
+            return role == RequestRole.READS;
+        }
 
         static Step of(Occurrence occurrence) {
             String text = occurrence.describeWithoutActor();
@@ -37,9 +41,11 @@ public final class Trail implements Moments.Listener, AutoCloseable {
                     occurrence.who().orElse("a client"),
                     occurrence.instance().isPresent(),
                     text,
-                    Occurrence.general(text),
+                    occurrence.request().api()
+                            + Occurrence.general(
+                                    text.substring(occurrence.request().api().length())),
                     occurrence.isEffect(),
-                    occurrence.role() == RequestRole.READS);
+                    occurrence.role());
         }
     }
 
@@ -121,7 +127,11 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         }
         Set<String> laterKinds = later.stream().map(Step::kind).collect(Collectors.toSet());
         List<String> dropped = named(
-                earlier.stream().filter(step -> !step.isEffect() && !laterKinds.contains(step.kind())), Step::kind);
+                earlier.stream()
+                        .filter(step -> !step.isEffect()
+                                && (step.actor().equals(hit.actor()) || step.role() != RequestRole.SENDS)
+                                && !laterKinds.contains(step.kind())),
+                Step::kind);
         if (hasStalled && !isCut && !later.isEmpty() && !dropped.isEmpty()) {
             facts.add("these steps never came again: " + String.join(", ", dropped));
         }

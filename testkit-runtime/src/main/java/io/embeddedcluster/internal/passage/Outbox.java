@@ -25,6 +25,7 @@ public final class Outbox {
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
     private boolean isStopped;
+    private boolean isEnding;
 
     /**
      * Makes an empty outbox.
@@ -68,7 +69,16 @@ public final class Outbox {
         } else if (waiting.size() < MOST_WAITING) {
             waiting.add(step);
         } else {
-            reset.run();
+            resetSoon();
+        }
+    }
+
+    /** The server sends a message in the middle of the work for another client, so it must not lose this connection before this work is done. */
+    private void resetSoon() {
+        isStopped = true;
+        if (!isEnding) {
+            isEnding = true;
+            host.execute(reset);
         }
     }
 
@@ -108,12 +118,12 @@ public final class Outbox {
 
         @Override
         protected void reset() {
-            reset.run();
+            resetSoon();
         }
 
         @Override
         protected void close(String reason) {
-            reset.run();
+            resetSoon();
         }
     }
 }

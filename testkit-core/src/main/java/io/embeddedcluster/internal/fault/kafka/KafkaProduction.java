@@ -94,6 +94,11 @@ final class KafkaProduction extends Production {
     }
 
     @Override
+    public List<String> clientPackages() {
+        return List.of("org.apache.kafka.clients.consumer.", "org.springframework.kafka.test.utils.KafkaTestUtils");
+    }
+
+    @Override
     public List<Hazard> hazards() {
         List<Hazard> hazards = new ArrayList<>();
         if (!nodes.brokers().isEmpty()) {

@@ -105,6 +105,11 @@ final class RedisProduction extends Production {
     }
 
     @Override
+    public List<String> clientPackages() {
+        return List.of("redis.clients.", "io.lettuce.", "org.redisson.", "org.springframework.data.redis.");
+    }
+
+    @Override
     public List<Hazard> hazards() {
         Predicate<String> writes = api -> role(api) == RequestRole.WRITES || role(api) == RequestRole.SENDS;
         List<Hazard> hazards = new ArrayList<>(List.of(
@@ -167,7 +172,7 @@ final class RedisProduction extends Production {
                                 "{node} was cut off from its replicas; it served the request, and died",
                                 writes)
                         .does(this::loseMaster)
-                        .with(SPARES_INPUT));
+                        .with(SPARES_INPUT, Hazard.Trait.LOSES_SILENTLY));
             }
         }
         return hazards;

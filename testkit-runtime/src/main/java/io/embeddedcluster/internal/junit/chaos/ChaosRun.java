@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.fault.SeededSchedule;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
-import io.embeddedcluster.internal.junit.Note;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.Storm;

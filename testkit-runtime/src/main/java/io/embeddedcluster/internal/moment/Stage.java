@@ -1,0 +1,127 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.HeldRequests;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.hazard.Scene;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.world.Instance;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+
+/** Holds one occurrence of a moment while the action of a hazard runs, and lets the action wait for the application. Threading: any thread. */
+final class Stage implements Scene {
+
+    /** An application that makes no progress for this time has done its present work. */
+    static final Duration QUIET = Duration.ofMillis(300);
+
+    static final Duration QUIET_LIMIT = Duration.ofSeconds(2);
+
+    /** The clients of a server learn of most faults with their next heartbeat, which comes after three seconds. */
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(8);
+
+    /** After so many steps of the others, the work of a zombie is stale. */
+    private static final int TAKEOVER_STEPS = 2;
+
+    private final Moments moments;
+    private final Occurrence occurrence;
+    private final String fault;
+    private final BooleanSupplier hasTestEnded;
+    private final long progressBefore;
+    private final HeldRequests held = new HeldRequests();
+    private final CountDownLatch released = new CountDownLatch(1);
+
+    Stage(Moments moments, Occurrence occurrence, String fault, BooleanSupplier hasTestEnded) {
+        this.moments = moments;
+        this.occurrence = occurrence;
+        this.fault = fault;
+        this.hasTestEnded = hasTestEnded;
+        this.progressBefore = moments.progressCount();
+    }
+
+    /** {@return the verdict that lets a request or a response wait for {@link #release}} */
+    Verdict hold() {
+        return new Verdict.Hold(held);
+    }
+
+    /** Lets the thread of an effect wait for {@link #release}. */
+    void awaitRelease(Duration limit) {
+        boolean unusedIsReleased = UninterruptibleWait.on(released, limit);
+    }
+
+    /** {@return how many members and sessions the servers know} */
+    int population() {
+        return moments.members().stream()
+                .mapToInt(member -> member.production().population())
+                .sum();
+    }
+
+    /** Waits for some seconds until the servers have recovered, and this many members and sessions are back. */
+    void awaitRecovery(int population) {
+        await(
+                RECOVERY_LIMIT,
+                () -> moments.members().stream()
+                                .allMatch(member -> member.target().hasRecovered())
+                        && population() >= population
+                        && isCalm());
+    }
+
+    private boolean isCalm() {
+        return moments.members().stream().allMatch(member -> member.production().isCalm());
+    }
+
+    @Override
+    public EdgeRequest request() {
+        return occurrence.request();
+    }
+
+    @Override
+    public ClusterNode node() {
+        return occurrence.member().cluster().nodes().stream()
+                .filter(node -> node.name().equals(occurrence.node()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Override
+    public Instance instance() {
+        return occurrence.instance().orElseThrow();
+    }
+
+    @Override
+    public void release() {
+        held.release();
+        released.countDown();
+    }
+
+    @Override
+    public void sleep(Duration time) {
+        await(time, () -> false);
+    }
+
+    @Override
+    public void await(Duration limit, BooleanSupplier condition) {
+        Polling.await(fault, limit, () -> hasTestEnded.getAsBoolean() || condition.getAsBoolean());
+    }
+
+    @Override
+    public void awaitOthers() {
+        awaitQuiet(() -> false);
+    }
+
+    @Override
+    public void awaitTakeover() {
+        awaitQuiet(() -> moments.progressCount() >= progressBefore + TAKEOVER_STEPS);
+    }
+
+    private void awaitQuiet(BooleanSupplier isEnough) {
+        await(RECOVERY_LIMIT, this::isCalm);
+        await(QUIET, isEnough);
+        await(
+                QUIET_LIMIT,
+                () -> isEnough.getAsBoolean() || moments.sinceProgress().compareTo(QUIET) >= 0);
+    }
+}

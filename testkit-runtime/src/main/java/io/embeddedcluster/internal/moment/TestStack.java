@@ -1,0 +1,61 @@
+package io.embeddedcluster.internal.moment;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Looks at the stack of a test's thread, to see whether the test itself calls a client. Threading: any thread. */
+public final class TestStack {
+
+    private static final List<String> OF_THE_JDK = List.of("java.", "jdk.", "sun.", "com.sun.");
+    private static final String OF_JUNIT = "org.junit.platform.";
+
+    private final Thread test = Thread.currentThread();
+
+    /** Watches the present thread. */
+    TestStack() {}
+
+    /** {@return the place in the test method, if the stack belongs to a test of JUnit} */
+    public static Optional<StackTraceElement> testMethod(StackTraceElement[] stack) {
+        return ownFrames(stack).stream().findFirst();
+    }
+
+    /** {@return the frames above JUnit's call of the test method, the oldest first, without the frames of the JDK} */
+    private static List<StackTraceElement> ownFrames(StackTraceElement[] stack) {
+        List<StackTraceElement> above = Stream.of(stack)
+                .takeWhile(frame -> !frame.getClassName().startsWith(OF_JUNIT))
+                .toList();
+        return above.size() == stack.length ? List.of() : oldestFirst(above);
+    }
+
+    private static List<StackTraceElement> oldestFirst(List<StackTraceElement> stack) {
+        List<StackTraceElement> frames = new ArrayList<>(stack);
+        frames.removeIf(frame -> isIn(OF_THE_JDK, frame));
+        Collections.reverse(frames);
+        return frames;
+    }
+
+    private static boolean isIn(List<String> packages, StackTraceElement frame) {
+        return packages.stream().anyMatch(frame.getClassName()::startsWith);
+    }
+
+    /** {@return whether the test method itself calls a class of these packages at present} */
+    boolean callsDirectly(List<String> packages) {
+        return ownFrames(test.getStackTrace()).stream().skip(1).limit(1).anyMatch(frame -> isIn(packages, frame));
+    }
+
+    /** {@return whether a method of the test's class calls a class of these packages at present, in the test's thread or in a wait of Awaitility} */
+    boolean callsFromItsClass(List<String> packages) {
+        return testMethod(test.getStackTrace()).stream()
+                .anyMatch(method -> Thread.getAllStackTraces().entrySet().stream()
+                        .filter(thread -> thread.getKey().equals(test)
+                                || thread.getKey().getName().startsWith("awaitility"))
+                        .map(thread -> oldestFirst(List.of(thread.getValue())))
+                        .anyMatch(frames -> IntStream.range(1, frames.size())
+                                .anyMatch(index -> isIn(packages, frames.get(index))
+                                        && frames.get(index - 1).getClassName().equals(method.getClassName()))));
+    }
+}
