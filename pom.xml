@@ -783,6 +783,7 @@
         <module>verification/testkit-published</module>
         <module>verification/testkit-benchmarks</module>
         <module>verification/testkit-apache-tests</module>
+        <module>verification/testkit-library-bugs</module>
       </modules>
     </profile>
     <profile>
