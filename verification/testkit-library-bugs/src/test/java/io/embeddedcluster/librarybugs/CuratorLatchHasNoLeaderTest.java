@@ -16,7 +16,7 @@ import org.apache.curator.retry.RetryNTimes;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Two instances elect a leader with a {@link LeaderLatch}, and the leader runs a periodic job.
+ * A scheduler runs a periodic job while it is the leader of a {@link LeaderLatch}.
  *
  * <p>If the sessions of all instances expire, ZooKeeper deletes the empty container znode of the latch. The broken release does not create
  * this znode again when it reconnects. So no instance becomes the leader again.
@@ -32,7 +32,7 @@ class CuratorLatchHasNoLeaderTest {
         AtomicInteger runCount = new AtomicInteger();
         world.application(
                 "scheduler",
-                2,
+                1,
                 instance -> start(instance, instance.guard("job", (String name) -> runCount.incrementAndGet())));
 
         world.await().until("the job has run ten times", () -> runCount.get() >= 10);
