@@ -22,7 +22,8 @@ public final class LinePort implements AutoCloseable {
 
     private static final int MOST_CONNECTIONS = 256;
 
-    private final ServerSocket port = new ServerSocket(0, MOST_CONNECTIONS, InetAddress.getByName(LiveNodes.ADDRESS));
+    private final ServerSocket port =
+            new ServerSocket(0, MOST_CONNECTIONS, InetAddress.getAllByName(LiveNodes.ADDRESS)[0]);
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     private final UnaryOperator<String> answers;
 

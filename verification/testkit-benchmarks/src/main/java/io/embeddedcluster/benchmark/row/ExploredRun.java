@@ -34,7 +34,9 @@ final class ExploredRun implements Measurement {
     public void measure(Peer peer, Figures figures) {
         ExplorationSpec spec = new ExplorationSpec("benchmark", Duration.ofMinutes(1), 0, OTHER_FAULTS, Shard.WHOLE, 1);
         for (int count = 0; count < EXPLORATIONS; count++) {
-            Exploration.run(spec, this::execute).orElseThrow();
+            if (Exploration.run(spec, this::execute).isEmpty()) {
+                throw new IllegalStateException("the application fails without faults");
+            }
         }
         figures.addMedianMillis(
                 "the testkit's own time for one run of an exploration, warm",
