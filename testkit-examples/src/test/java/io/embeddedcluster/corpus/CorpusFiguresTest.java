@@ -65,6 +65,10 @@ class CorpusFiguresTest {
                 + row(
                         "the printed code fails on real servers",
                         Measure.CODE_FAILS_ON_REAL_SERVERS,
+                        CorpusFiguresTest::isUsual)
+                + row(
+                        "its twin does not fail there with the same code",
+                        Measure.TWIN_PASSES_ON_REAL_SERVERS,
                         CorpusFiguresTest::isUsual);
         System.out.println(table);
         if (System.getProperty("corpus.rewrite") != null) {

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.embeddedcluster.corpus.Ledger.Measure;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +28,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 class CorpusTest {
 
     private static final int TRIES = Integer.getInteger("corpus.tries", 1);
+    private static final Map<String, String> REAL_ENGINES =
+            Map.of("embeddedcluster.engine", "kafka", "embeddedredis.engine", "redis");
     private static final Pattern SECONDS = Pattern.compile("confirmed after (\\d+) s");
 
     static List<Class<?>> entries() {
@@ -55,19 +56,21 @@ class CorpusTest {
                 .map(time -> time.group(1))
                 .findFirst()
                 .orElse("no");
-        Ledger.write(entry, Measure.FIND, List.of(seconds), finds);
+        Ledger.add(entry, Measure.FIND, seconds, finds);
         assertThat(finds).as(entry.getSimpleName()).singleElement().asString().contains("\nFault: ");
     }
 
     @ParameterizedTest
     @MethodSource("entries")
     void twinPasses(Class<?> entry) throws IOException {
-        List<Outcome> tries = Stream.generate(() -> Outcome.of(entry, Variant.CORRECT, Map.of()))
-                .limit(TRIES)
-                .toList();
+        List<Throwable> failures = new ArrayList<>();
+        for (int count = 0; count < TRIES; count++) {
+            Outcome outcome = Outcome.of(entry, Variant.CORRECT, Map.of());
+            note(entry, Measure.TWIN_PASSES, outcome, outcome.failures().isEmpty());
+            failures.addAll(outcome.failures());
+        }
 
-        note(entry, Measure.TWIN_PASSES, tries, outcome -> outcome.failures().isEmpty());
-        assertThat(tries).flatMap(Outcome::failures).as(entry.getSimpleName()).isEmpty();
+        assertThat(failures).as(entry.getSimpleName()).isEmpty();
     }
 
     /** The next three methods only measure, because single entries can miss. {@link CorpusFiguresTest} judges their sums. */
@@ -76,56 +79,52 @@ class CorpusTest {
     void measurePrintedCode(Class<?> entry) throws IOException {
         Map<String, String> code = Map.of(PlainRun.CODE, find(entry));
 
-        note(
-                entry,
-                Measure.CODE_FAILS,
-                Stream.generate(() -> Outcome.of(entry, Variant.WRONG, code))
-                        .limit(TRIES)
-                        .toList(),
-                Outcome::hasFailedUnderItsFaults);
+        for (int count = 0; count < TRIES; count++) {
+            Outcome outcome = Outcome.of(entry, Variant.WRONG, code);
+            note(entry, Measure.CODE_FAILS, outcome, outcome.hasFailedUnderItsFaults());
+        }
     }
 
+    /** A Spring test reads only the settings of the JVM. The twin runs too, because a real timeout can outlast the wait of a test. */
     @ParameterizedTest
     @MethodSource("entries")
     void measurePrintedCodeOnRealServers(Class<?> entry) throws IOException {
         assumeThat(entry.getPackageName()).doesNotEndWith("zookeeper");
-        Map<String, String> code =
-                Map.of(PlainRun.CODE, find(entry), "embeddedcluster.engine", "kafka", "embeddedredis.engine", "redis");
+        Map<String, String> code = Map.of(PlainRun.CODE, find(entry));
 
-        note(
-                entry,
-                Measure.CODE_FAILS_ON_REAL_SERVERS,
-                List.of(Outcome.of(entry, Variant.WRONG, code)),
-                Outcome::hasFailedUnderItsFaults);
+        REAL_ENGINES.forEach(System::setProperty);
+        try {
+            Outcome wrong = Outcome.of(entry, Variant.WRONG, code);
+            note(entry, Measure.CODE_FAILS_ON_REAL_SERVERS, wrong, wrong.hasFailedUnderItsFaults());
+            if (wrong.hasFailedUnderItsFaults()) {
+                Outcome twin = Outcome.of(entry, Variant.CORRECT, code);
+                note(
+                        entry,
+                        Measure.TWIN_PASSES_ON_REAL_SERVERS,
+                        twin,
+                        twin.failures().isEmpty());
+            }
+        } finally {
+            REAL_ENGINES.keySet().forEach(System::clearProperty);
+        }
     }
 
     @ParameterizedTest
     @MethodSource("entries")
     void measureDefaultChaos(Class<?> entry) throws IOException {
-        note(
-                entry,
-                Measure.CHAOS_FAILS,
-                List.of(Outcome.of(entry, Variant.WRONG, Map.of(DefaultChaos.SWITCH, "true"))),
-                Outcome::hasFailedInChaos);
+        Outcome outcome = Outcome.of(entry, Variant.WRONG, Map.of(DefaultChaos.SWITCH, "true"));
+
+        note(entry, Measure.CHAOS_FAILS, outcome, outcome.hasFailedInChaos());
     }
 
     private static String find(Class<?> entry) {
-        String find = Ledger.text(entry, Measure.FIND).orElse("");
+        String all = Ledger.text(entry, Measure.FIND).orElse("");
+        String find = all.substring(Math.max(0, all.lastIndexOf("To repeat it")));
         assumeThat(find).contains("world.faults()");
         return find;
     }
 
-    private static void note(Class<?> entry, Measure measure, List<Outcome> tries, Predicate<Outcome> isYes)
-            throws IOException {
-        Ledger.write(
-                entry,
-                measure,
-                tries.stream()
-                        .map(outcome -> isYes.test(outcome) ? "yes" : "no")
-                        .toList(),
-                tries.stream()
-                        .flatMap(outcome -> outcome.reasons().stream())
-                        .distinct()
-                        .toList());
+    private static void note(Class<?> entry, Measure measure, Outcome outcome, boolean isYes) throws IOException {
+        Ledger.add(entry, measure, isYes ? "yes" : "no", outcome.reasons());
     }
 }

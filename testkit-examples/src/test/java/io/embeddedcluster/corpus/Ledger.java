@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,7 +15,7 @@ final class Ledger {
 
     private static final Path FOLDER = Path.of("target", "corpus");
 
-    /** The first line of a file has one word for each try. The other lines explain the tries. */
+    /** A file has one line for each try, which begins with the result. The lines below it explain the try. */
     enum Measure {
         /** The seconds until the find, or {@code no}. */
         FIND,
@@ -22,6 +23,7 @@ final class Ledger {
         TWIN_PASSES,
         CODE_FAILS,
         CODE_FAILS_ON_REAL_SERVERS,
+        TWIN_PASSES_ON_REAL_SERVERS,
         CHAOS_FAILS
     }
 
@@ -31,13 +33,16 @@ final class Ledger {
         return FOLDER.resolve(entry.getSimpleName() + "." + measure.name().toLowerCase(Locale.ROOT) + ".txt");
     }
 
-    static void write(Class<?> entry, Measure measure, List<String> tries, List<String> explanations)
-            throws IOException {
+    static void add(Class<?> entry, Measure measure, String result, List<String> explanations) throws IOException {
         Files.createDirectories(FOLDER);
         Files.write(
                 file(entry, measure),
-                Stream.concat(Stream.of(String.join(" ", tries)), explanations.stream())
-                        .toList());
+                Stream.concat(
+                                Stream.of(result),
+                                explanations.stream().flatMap(String::lines).map(line -> "  " + line))
+                        .toList(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 
     /** {@return the whole file; empty if this measure has not run} */
@@ -53,8 +58,8 @@ final class Ledger {
 
     static List<String> tries(Class<?> entry, Measure measure) {
         return text(entry, measure).stream()
-                .flatMap(text -> text.lines().limit(1))
-                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .flatMap(String::lines)
+                .filter(line -> !line.startsWith(" "))
                 .toList();
     }
 }
