@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
@@ -46,6 +47,7 @@ final class RealKafkaEngine extends AdminEngine {
             KafkaCapability.COMMITTED_RECORDS,
             KafkaCapability.GROUPS,
             KafkaCapability.TRANSACTIONS,
+            KafkaCapability.COORDINATOR_FAULTS,
             KafkaCapability.QUORUM_ROLES);
 
     private final String name;
@@ -142,6 +144,11 @@ final class RealKafkaEngine extends AdminEngine {
     @Override
     public Set<Capability> capabilities() {
         return capabilities;
+    }
+
+    @Override
+    public CoordinatorFaults coordinatorFaults() {
+        return new RealCoordinatorFaults(admin(), groups(), transactions(), servers.engineAddresses());
     }
 
     @Override

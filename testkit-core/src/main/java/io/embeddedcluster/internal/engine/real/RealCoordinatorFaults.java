@@ -1,0 +1,149 @@
+package io.embeddedcluster.internal.engine.real;
+
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
+import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
+import io.embeddedcluster.internal.engine.kafka.Groups;
+import io.embeddedcluster.internal.engine.kafka.TransactionSnapshot;
+import io.embeddedcluster.internal.engine.kafka.Transactions;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.MessageType;
+import io.embeddedcluster.internal.kafka.wire.RequestFrame;
+import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
+import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdRequest;
+import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdResponse;
+import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
+import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupResponse;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.common.Node;
+
+/**
+ * Disturbs the groups and transactions of real brokers. A real coordinator cannot let a timeout pass early. So this class sends the requests that
+ * cause the same transitions.
+ *
+ * @param addresses of the listener for the testkit itself, which no fault of clients hits
+ */
+record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions transactions, String addresses)
+        implements CoordinatorFaults {
+
+    private static final short LEAVE_VERSION = 3;
+    private static final short INIT_VERSION = 1;
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+
+    private Optional<ConsumerGroupDescription> describe(String groupId) {
+        return admin.ask(admin.client()
+                .describeConsumerGroups(List.of(groupId))
+                .describedGroups()
+                .get(groupId));
+    }
+
+    /** Kafka's admin client can remove only static members, or all members. */
+    @Override
+    public boolean expel(String groupId, Predicate<String> memberIds) {
+        return describe(groupId)
+                .flatMap(group -> {
+                    List<LeaveGroupRequest.MemberIdentity> members = group.members().stream()
+                            .map(MemberDescription::consumerId)
+                            .filter(memberIds)
+                            .map(id -> new LeaveGroupRequest.MemberIdentity().memberId(id))
+                            .toList();
+                    return members.isEmpty()
+                            ? Optional.empty()
+                            : send(
+                                    group.coordinator(),
+                                    ApiKey.LEAVE_GROUP,
+                                    LEAVE_VERSION,
+                                    new LeaveGroupRequest().groupId(groupId).members(members),
+                                    LeaveGroupResponse.TYPE);
+                })
+                .filter(answer ->
+                        answer.members().stream().anyMatch(member -> member.errorCode() == ErrorCode.NONE.code()))
+                .isPresent();
+    }
+
+    @Override
+    public Optional<Runnable> addMember(String groupId) {
+        boolean isClassic = groups.group(groupId)
+                .filter(group -> group.protocol().equals("classic"))
+                .isPresent();
+        return describe(groupId)
+                .flatMap(group -> IdleMember.join(group, isClassic, addresses).map(member -> {
+                    Polling.await(
+                            "the member has joined",
+                            ANSWER_LIMIT,
+                            () -> describe(groupId).stream()
+                                    .flatMap(now -> now.members().stream())
+                                    .anyMatch(each -> each.clientId().equals(member.clientId())));
+                    return member::leave;
+                }));
+    }
+
+    /** The first request of a new producer raises the epoch and aborts the open transaction, as a timeout does. Only its retry would take the id over. */
+    @Override
+    public boolean timeOut(String transactionalId) {
+        return transactions
+                .transaction(transactionalId)
+                .filter(present -> present.state().equals("Ongoing"))
+                .flatMap(this::initialize)
+                .filter(error -> error == ErrorCode.CONCURRENT_TRANSACTIONS.code())
+                .isPresent();
+    }
+
+    @Override
+    public boolean fence(String transactionalId) {
+        return transactions
+                .transaction(transactionalId)
+                .filter(present -> Polling.await(
+                        "the producer is fenced",
+                        ANSWER_LIMIT,
+                        () -> initialize(present).equals(Optional.of(ErrorCode.NONE.code()))))
+                .isPresent();
+    }
+
+    /** {@return the error code} */
+    private Optional<Short> initialize(TransactionSnapshot present) {
+        InitProducerIdRequest request = new InitProducerIdRequest()
+                .transactionalId(present.transactionalId())
+                .transactionTimeoutMs(Math.toIntExact(present.timeout().toMillis()));
+        return admin.ask(admin.client().describeCluster().nodes()).stream()
+                .flatMap(Collection::stream)
+                .filter(broker -> broker.id() == present.coordinator())
+                .findFirst()
+                .flatMap(broker ->
+                        send(broker, ApiKey.INIT_PRODUCER_ID, INIT_VERSION, request, InitProducerIdResponse.TYPE))
+                .map(InitProducerIdResponse::errorCode);
+    }
+
+    /** {@return the response; empty if the broker does not answer in time} */
+    private static <M extends WireMessage> Optional<M> send(
+            Node broker, ApiKey api, short version, WireMessage request, MessageType<M> response) {
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(broker.host(), broker.port()), Math.toIntExact(ANSWER_LIMIT.toMillis()));
+            socket.setSoTimeout(Math.toIntExact(ANSWER_LIMIT.toMillis()));
+            for (ByteBuffer part : RequestFrame.encode(api, version, 1, "testkit", request)) {
+                Channels.newChannel(socket.getOutputStream()).write(part);
+            }
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            byte[] frame = new byte[in.readInt()];
+            in.readFully(frame);
+            return Optional.of(ResponseFrame.parse(ByteBuffer.wrap(frame)).read(api, version, response));
+        } catch (IOException isDown) {
+            return Optional.empty();
+        }
+    }
+}
