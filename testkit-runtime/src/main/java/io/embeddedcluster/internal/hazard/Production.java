@@ -60,7 +60,7 @@ public class Production {
         return RequestRole.WRITES;
     }
 
-    /** {@return how the names of the classes begin through which a test reads or writes} Threading: any thread. */
+    /** {@return the beginnings of the names of the client classes with which a test reads or writes} Threading: any thread. */
     public List<String> clientPackages() {
         return List.of();
     }

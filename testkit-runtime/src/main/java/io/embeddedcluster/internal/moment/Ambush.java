@@ -8,10 +8,8 @@ import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.hazard.Hazard;
-import io.embeddedcluster.internal.hazard.RequestRole;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
-import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -45,13 +43,9 @@ public final class Ambush implements Moments.Listener {
     private final TestStack test = new TestStack();
     private final AtomicLong count = new AtomicLong();
     private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile @Nullable String story;
-    private volatile @Nullable Occurrence hit;
-    private volatile long firedMicros;
-    private volatile long firedNanos;
-    private volatile boolean hasHitTheTest;
+    private volatile @Nullable Hit hit;
     private volatile OptionalLong overNanos = OptionalLong.empty();
-    private volatile boolean isAnswerWithheld;
+
     private volatile boolean wasJudgedEarly;
     private volatile boolean isJudging;
     private volatile boolean isClosed;
@@ -114,12 +108,12 @@ public final class Ambush implements Moments.Listener {
         return moments.members()
                 .get(0)
                 .active()
-                .add(FaultEntries.AIM + aim, Disturbance.of(() -> story == null ? 0 : 1, () -> {
+                .add(FaultEntries.AIM + aim, Disturbance.of(() -> hit == null ? 0 : 1, () -> {
                     synchronized (this) {
                         isClosed = true;
                     }
                     removal.run();
-                    if (story != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
+                    if (hit != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
                         throw new IllegalStateException(aim + " has not ended within " + ACTION_LIMIT);
                     }
                     Optional.ofNullable(problem).ifPresent(failure -> {
@@ -130,31 +124,31 @@ public final class Ambush implements Moments.Listener {
 
     /** {@return what has happened, in one sentence; empty if the moment has not come} */
     public Optional<String> story() {
-        return Optional.ofNullable(story);
+        return hit().map(Hit::story);
     }
 
-    /** {@return when the fault has come, on the clock of the world} */
+    /** {@return when the fault has come, on the clock of the world} The fault must have come. */
     public long firedMicros() {
-        return firedMicros;
+        return hit().orElseThrow().micros();
     }
 
     /** {@return whether the fault has lost a write that the test method itself has made} */
     public boolean hasHitTheTest() {
-        return hasHitTheTest;
+        return hit().filter(Hit::isOfTheTest).isPresent();
     }
 
     /** {@return whether the fault has lasted at least this long, and had not been over for the aftermath at a time of {@link System#nanoTime}} */
     public boolean overshadows(long nanos, Duration leastLength, Duration aftermath) {
         long endNanos = overNanos.orElse(System.nanoTime());
-        return endNanos - firedNanos >= leastLength.toNanos() && nanos - endNanos < aftermath.toNanos();
+        return endNanos - hit().orElseThrow().nanos() >= leastLength.toNanos()
+                && nanos - endNanos < aftermath.toNanos();
     }
 
     /** {@return whether the fault has withheld the answer to a request about this subject} */
     public boolean isAbout(String subject) {
-        return isAnswerWithheld
-                && hit().stream()
-                        .flatMap(known -> known.subjects().stream())
-                        .anyMatch(known -> known.name().equals(subject));
+        return hit().filter(Hit::isAnswerWithheld).stream()
+                .flatMap(known -> known.occurrence().subjects().stream())
+                .anyMatch(known -> known.name().equals(subject));
     }
 
     Aim aim() {
@@ -162,18 +156,13 @@ public final class Ambush implements Moments.Listener {
     }
 
     /** {@return the occurrence at which the fault has come} */
-    Optional<Occurrence> hit() {
+    Optional<Hit> hit() {
         return Optional.ofNullable(hit);
-    }
-
-    /** {@return whether the fault has come between a request that has changed something and its answer} */
-    boolean isAnswerWithheld() {
-        return isAnswerWithheld;
     }
 
     /** {@return whether the fault has begun, and the servers and their clients have not recovered yet} */
     public boolean isLasting() {
-        return story != null && overNanos.isEmpty();
+        return hit != null && overNanos.isEmpty();
     }
 
     /** {@return whether a check of effects began while the fault lasted} */
@@ -192,7 +181,7 @@ public final class Ambush implements Moments.Listener {
 
     @Override
     public Optional<Verdict> at(Occurrence occurrence) {
-        if (story != null || !occurrence.isOf(aim.moment())) {
+        if (hit != null || !occurrence.isOf(aim.moment())) {
             return Optional.empty();
         }
         Optional<Hazard> found = occurrence
@@ -220,23 +209,9 @@ public final class Ambush implements Moments.Listener {
         if (isClosed) {
             return false;
         }
-        String told = (hazard.side() == Hazard.Side.BEFORE ? "just before " : "just after ")
-                + occurrence.describe(aim.call()) + ", "
-                + hazard.story()
-                        .replace("{node}", occurrence.node())
-                        .replace(
-                                "{instance}",
-                                occurrence.instance().map(Instance::name).orElse(""));
-        isAnswerWithheld =
-                !occurrence.isEffect() && hazard.side() == Hazard.Side.AFTER && occurrence.role() != RequestRole.READS;
-        hasHitTheTest = hazard.traits().contains(Hazard.Trait.LOSES_SILENTLY)
-                && occurrence.instance().isEmpty()
-                && test.callsDirectly(occurrence.member().production().clientPackages());
-        firedNanos = System.nanoTime();
-        hit = occurrence;
-        firedMicros = moments.members().get(0).engine().journal().nowMicros();
-        story = told;
-        occurrence.member().engine().record("fault-fired", told);
+        Hit now = Hit.now(hazard, occurrence, aim.call(), moments, test);
+        hit = now;
+        occurrence.member().engine().record("fault-fired", now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.
         Thread thread = new Thread(group, () -> act(hazard, stage), "embedded-cluster-fault");
         thread.setDaemon(true);
@@ -265,7 +240,7 @@ public final class Ambush implements Moments.Listener {
     /** A test usually waits for a number of effects. After a fault, repeated effects can reach this number early, or can still come. */
     @Override
     public List<Finding> judge(Supplier<List<Finding>> check) {
-        if (story == null) {
+        if (hit == null) {
             return check.get();
         }
         if (isLasting()) {

@@ -101,7 +101,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         if (fault.hit().isEmpty()) {
             return List.of("unknown, because the first fault has not come");
         }
-        Step hit = Step.of(fault.hit().orElseThrow());
+        Step hit = Step.of(fault.hit().orElseThrow().occurrence());
         // Without instances, the testkit does not know which clients belong together.
         List<Step> earlier = before.stream()
                 .filter(step -> step.isOfInstance() == hit.isOfInstance()
@@ -111,7 +111,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
                 .filter(step -> step.isOfInstance() == hit.isOfInstance())
                 .toList();
         List<String> facts = new ArrayList<>();
-        if (fault.isAnswerWithheld()) {
+        if (fault.hit().orElseThrow().isAnswerWithheld()) {
             facts.add(
                     "the server had served " + hit.text() + ", but " + hit.actor() + " did not get the answer in time");
         } else if (!earlier.isEmpty()) {

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * <p>The test first runs without faults, and the testkit lists its <em>moments</em>: the requests of the application, the messages to it, and its
  * effects. Each further run has new clusters, and meets one thing that production can do at one moment. A run fails the test only if its failure
  * comes again. JUnit reports the other failed runs as aborted. At the end, the testkit prints what it has tried.
+ *
+ * <p>Threading: the runs follow one another, unless the method has {@code @Execution(CONCURRENT)} and JUnit runs tests in parallel.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
