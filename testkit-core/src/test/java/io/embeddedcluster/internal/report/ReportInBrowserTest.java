@@ -103,17 +103,20 @@ class ReportInBrowserTest {
         Path explored = Files.copy(PAGE, PAGE.resolveSibling("explored.html"), StandardCopyOption.REPLACE_EXISTING);
         try (OutputStream out = Files.newOutputStream(explored, StandardOpenOption.APPEND)) {
             Report.appendExploration(
-                    "Exploration of a test\n  1 failed\nSET of key <b>größe\n  failed: lose-answer [1]\n  not tried: outage [1]\n",
+                    "Exploration of a test\n  1 failed\nFind: a hat is lost.\nSET of key <b>größe\n  failed: lose-answer [1]\n  not tried: outage [1]\n",
                     out);
         }
 
         browser.open(explored.toUri().toString());
         awaitDrawn();
 
-        assertThat(browser.text("#panel").lines())
+        assertThat(browser.text("#verdict"))
+                .contains("The exploration has 1 find", "a hat is lost. The lanes show a run without faults.");
+        assertThat(browser.text("#panel").lines().filter(line -> !line.isEmpty()))
                 .containsExactly(
                         "Exploration of a test",
                         "1 failed",
+                        "Find: a hat is lost.",
                         "SET of key <b>größe",
                         "failed: lose-answer [1]",
                         "not tried: outage [1]");

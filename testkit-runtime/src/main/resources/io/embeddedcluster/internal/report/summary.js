@@ -5,7 +5,8 @@ const MAX_NAMED_FAULTS = 2;
 
 function showSummary() {
   const worst = run.findings.find(finding => finding.status !== 'ALLOWED');
-  const tone = run.failure ? 'BROKEN' : (worst?.status ?? 'OK');
+  const finds = exploration().match(/(?<=^Find: ).*/gm) ?? [];
+  const tone = run.failure || finds.length > 0 ? 'BROKEN' : (worst?.status ?? 'OK');
   const title = run.title.replace(/^([a-z_]\w*\.)+(?=[A-Z])/, ''); // without the package
   document.title = title;
   byId('title').textContent = title;
@@ -14,7 +15,7 @@ function showSummary() {
   byId('status').textContent = run.failure ? 'Failed' : { BROKEN: 'Broken', UNKNOWN: 'Unknown', OK: 'Report' }[tone];
   byId('facts').textContent = facts().join(' · ');
   byId('verdict').className = tone;
-  byId('verdict').append(...(worst ? verdictOfFinding(worst) : run.failure ? verdictOfFailure() : calmVerdict()));
+  byId('verdict').append(...(exploration() !== '' ? verdictOfExploration(finds) : worst ? verdictOfFinding(worst) : run.failure ? verdictOfFailure() : calmVerdict()));
   const defect = run.journal.find(entry => entry.kind === 'defect');
   const defectNotes = defect ? [`The testkit itself had a defect in ${defect.node} at ${moment(defect.beginMicros)}: ${defect.detail.split('\n')[0]}`] : [];
   byId('notes').append(...[...run.notes, ...defectNotes].map(note => element('li', '', note)));
@@ -27,6 +28,13 @@ function facts() {
     counted(faultCount, 'fault'),
     ...(run.isRecorded ? [counted(run.operations.length, 'operation')] : []),
     `seed ${run.seed}`,
+  ];
+}
+
+function verdictOfExploration(finds) {
+  return [
+    element('h2', '', finds.length > 0 ? `The exploration has ${counted(finds.length, 'find')}` : 'The exploration has no find in the cases that it has tried'),
+    element('p', '', [...finds.slice(0, 1), 'The lanes show a run without faults.'].join(' ')),
   ];
 }
 
