@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.kafka.server.MemberIds;
 import io.embeddedcluster.internal.kafka.server.RequestSubjects;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
@@ -58,6 +59,14 @@ record RelayedRequest(ByteBuffer bytes, String api, Optional<RequestFrame> known
             subjects.addAll(topics.inSession(message));
         });
         String clientId = known.map(request -> request.header().clientId()).orElse("");
-        return new EdgeRequest(api, peer, clientId == null ? "" : clientId, NO_SESSION, subjects, false);
+        return new EdgeRequest(
+                api,
+                peer,
+                clientId == null ? "" : clientId,
+                NO_SESSION,
+                subjects,
+                false,
+                body.map(MemberIds::of).orElse(""),
+                false);
     }
 }

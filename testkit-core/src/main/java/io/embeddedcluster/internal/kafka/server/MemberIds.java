@@ -9,12 +9,12 @@ import io.embeddedcluster.internal.kafka.wire.message.SyncGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.TxnOffsetCommitRequest;
 
 /** Finds the member of a group that has sent a request. */
-final class MemberIds {
+public final class MemberIds {
 
     private MemberIds() {}
 
     /** {@return the member id; empty if the request has none} */
-    static String of(WireMessage body) {
+    public static String of(WireMessage body) {
         if (body instanceof JoinGroupRequest join) {
             return join.memberId();
         }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.Application;
+import io.embeddedcluster.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +150,31 @@ class CoordinatorFaultParityTest {
             return Stream.of(catchThrowable(shop::commitTransaction), catchThrowable(shop::abortTransaction))
                     .map(error -> error == null ? "none" : error.getClass().getSimpleName())
                     .toList();
+        }
+    }
+
+    @Test
+    void groupDoesNotWaitForTheSessionOfAKilledInstance() {
+        for (Cluster cluster : clusters) {
+            try (World world = World.of(cluster)) {
+                Application shipper = world.application("shipper", 1, instance -> {
+                    Properties settings = instance.properties();
+                    settings.putAll(Map.of(
+                            "group.id", "killed", "session.timeout.ms", "600000", "max.poll.interval.ms", "600000"));
+                    KafkaConsumer<String, String> consumer =
+                            new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+                    consumer.subscribe(List.of(ORDERS.topic()));
+                    pollUntilStable(cluster, consumer, "killed", 1);
+                    return consumer;
+                });
+
+                shipper.instance(1).kill();
+
+                world.await()
+                        .until(
+                                "the group is empty",
+                                () -> cluster.group("killed").members().isEmpty());
+            }
         }
     }
 }
