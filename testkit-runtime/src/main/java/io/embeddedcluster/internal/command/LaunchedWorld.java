@@ -21,7 +21,7 @@ public final class LaunchedWorld implements AutoCloseable {
      *
      * @param seed 0 for a random seed
      */
-    public static LaunchedWorld start(List<LaunchedSystem> systems, long seed, boolean hasHistory) {
+    static LaunchedWorld start(List<LaunchedSystem> systems, long seed, boolean hasHistory) {
         LaunchedWorld world = new LaunchedWorld();
         long worldSeed = LiveNodes.seedFor(seed);
         try {
@@ -41,7 +41,7 @@ public final class LaunchedWorld implements AutoCloseable {
     }
 
     /** {@return the world; add no system afterwards} */
-    public synchronized JoinedWorld world() {
+    synchronized JoinedWorld world() {
         if (world == null) {
             world = new JoinedWorld(systems.stream().map(Launched::cluster).toList(), List.of());
         }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Executes the runs of an exploration in a stand-alone program, and prints how each run ends. Threading: one thread for each run. */
-public final class ProgramRuns implements Runner {
+final class ProgramRuns implements Runner {
 
     private final List<LaunchedSystem> systems;
     private final Function<LaunchedWorld, Trial> trials;
@@ -27,7 +27,7 @@ public final class ProgramRuns implements Runner {
     private int runCount;
 
     /** @param trials makes the test for the clusters of one run */
-    public ProgramRuns(List<LaunchedSystem> systems, Function<LaunchedWorld, Trial> trials, PrintWriter out) {
+    ProgramRuns(List<LaunchedSystem> systems, Function<LaunchedWorld, Trial> trials, PrintWriter out) {
         this.systems = systems;
         this.trials = trials;
         this.out = out;
@@ -35,7 +35,7 @@ public final class ProgramRuns implements Runner {
     }
 
     /** {@return whether a run has printed a failure} */
-    public boolean hasFailed() {
+    boolean hasFailed() {
         return failureCount.get() > 0;
     }
 

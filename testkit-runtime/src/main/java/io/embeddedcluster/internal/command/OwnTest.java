@@ -1,0 +1,52 @@
+package io.embeddedcluster.internal.command;
+
+import io.embeddedcluster.internal.explore.Exploration;
+import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.Shard;
+import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.World;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * A test that a stand-alone program brings itself, as its demo does.
+ *
+ * @param steps run the test in a world with a new cluster of the system
+ */
+public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps) {
+
+    /**
+     * Explores the test until its first failure, and prints each run. Prints the summary if no run has failed.
+     *
+     * @param seed 0 for a random seed
+     * @return whether a run has failed
+     */
+    public boolean explore(Duration limit, long seed, PrintWriter out) {
+        ProgramRuns runs = new ProgramRuns(List.of(system), launched -> new Execution(launched.world(), steps), out);
+        Exploration.run(
+                        new ExplorationSpec(name, limit, seed, List.of(), Shard.WHOLE, 1),
+                        (run, ofRun) ->
+                                runs.hasFailed() ? CompletableFuture.completedFuture(run) : runs.begin(run, ofRun))
+                .filter(explored -> !runs.hasFailed())
+                .ifPresent(explored -> explored.summary().text().lines().forEach(out::println));
+        out.flush();
+        return runs.hasFailed();
+    }
+
+    private record Execution(JoinedWorld world, Consumer<World> steps) implements Trial {
+
+        @Override
+        public void proceed() {
+            steps.accept(world);
+        }
+
+        @Override
+        public String symptom(Throwable failure) {
+            return failure.getClass().getName();
+        }
+    }
+}
