@@ -47,6 +47,7 @@ public abstract class SystemContract<C extends RunningCluster> {
 
     private static final Duration SHORT = Duration.ofMillis(20);
     private static final int FAULTS_OF_A_STORM = 10;
+    private static final int MIXED_STORMS = 2;
     private static final int MOST_STORMS = 40;
 
     /** A client that appends values to one list. It never sends a request again, and gives up within about a second. */
@@ -167,8 +168,16 @@ public abstract class SystemContract<C extends RunningCluster> {
             Effects<String> accepted = world.effects("accepted");
             AtomicInteger numbers = new AtomicInteger();
             Optional<Throwable> found = Optional.empty();
-            for (int seed = 1; seed <= MOST_STORMS && found.isEmpty(); seed++) {
-                try (Fault storm = world.faults().schedule(seed).every(SHORT).start()) {
+            // Few kinds of faults can show this bug, so the later storms have only one such kind. Equal faults lose the
+            // same requests, counted from their
+            // beginning, so each storm needs longer faults than the storm before.
+            for (int seed = 1; seed <= MOST_STORMS && (seed <= MIXED_STORMS || found.isEmpty()); seed++) {
+                FaultKind[] kinds = seed <= MIXED_STORMS ? new FaultKind[0] : new FaultKind[] {FaultKind.LOSE_ANSWERS};
+                try (Fault storm = world.faults()
+                        .schedule(seed)
+                        .with(kinds)
+                        .every(SHORT.multipliedBy(seed <= MIXED_STORMS ? 1 : seed))
+                        .start()) {
                     world.await().atMost(Duration.ofMinutes(2)).until("the storm is over", () -> {
                         String value = Integer.toString(numbers.incrementAndGet());
                         if (client.append("careful-" + value)) {
