@@ -79,6 +79,8 @@ public final class DemoCommand implements Callable<Integer> {
                         spec.commandLine(),
                         "--explore with --chaos, --kills or --report (expected: only --seconds and --seed)");
             }
+            // The consumer of a killed instance logs errors with stack traces, which would hide the find.
+            System.setProperty("org.slf4j.simpleLogger.log.org.apache.kafka", "off");
             return new ExploreDemo(
                                     Duration.ofSeconds(seconds),
                                     seed,
