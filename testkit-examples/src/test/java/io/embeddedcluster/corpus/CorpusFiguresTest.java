@@ -54,7 +54,7 @@ class CorpusFiguresTest {
         String table = "Measured on " + LocalDate.now(ZoneOffset.UTC) + ", with "
                 + Runtime.getRuntime().availableProcessors()
                 + " cores.\n\n| | Applications | Tries of each |\n|---|--:|--:|\n"
-                + row("`@ExploreTest` finds the bug", Measure.FIND, CorpusFiguresTest::isFound)
+                + row("a default `@ExploreTest` finds the bug", Measure.FIND, CorpusFiguresTest::isFound)
                 + row(
                         "it does so within " + QUICK_SECONDS + " s",
                         Measure.FIND,
