@@ -54,12 +54,26 @@ public final class Outbox {
      * @param atEdge describes the message as {@link EdgeRequest#MESSAGE}; called only if the edge has rules
      */
     public void sendMessage(ByteBuffer bytes, Supplier<EdgeRequest> atEdge) {
+        sendMessage(() -> wire.accept(bytes), atEdge);
+    }
+
+    /** Sends a message with a step that writes it. */
+    public void sendMessage(Runnable write, Supplier<EdgeRequest> atEdge) {
         if (host.edge().rules() == null) {
-            send(bytes);
+            inOrder(write);
         } else {
             EdgeRequest message = atEdge.get();
-            inOrder(() -> new MessagePassage(bytes).admit(message));
+            inOrder(() -> new MessagePassage(write).admit(message));
         }
+    }
+
+    /**
+     * Lets the rules decide about a response, for a server that has several requests of one connection at a time.
+     *
+     * @param close closes the connection after all earlier bytes
+     */
+    public void sendResponse(Runnable write, EdgeRequest request, Runnable close) {
+        inOrder(() -> new ResponsePassage(write, close).release(request));
     }
 
     /** Runs a step, such as the end of the connection, when all earlier bytes have left. */
@@ -69,31 +83,51 @@ public final class Outbox {
         } else if (waiting.size() < MOST_WAITING) {
             waiting.add(step);
         } else {
-            resetSoon();
+            endSoon(reset);
         }
     }
 
     /** The server sends a message in the middle of the work for another client, so it must not lose this connection before this work is done. */
-    private void resetSoon() {
+    private void endSoon(Runnable end) {
         isStopped = true;
         if (!isEnding) {
             isEnding = true;
-            host.execute(reset);
+            host.execute(end);
         }
     }
 
-    private final class MessagePassage extends Passage {
+    private final class ResponsePassage extends MessagePassage {
 
-        private final ByteBuffer bytes;
+        private final Runnable close;
 
-        MessagePassage(ByteBuffer bytes) {
+        ResponsePassage(Runnable write, Runnable close) {
+            super(write);
+            this.close = close;
+        }
+
+        @Override
+        protected void stop(boolean isForEver) {
+            isStopped = true;
+        }
+
+        @Override
+        protected void close(String reason) {
+            endSoon(close);
+        }
+    }
+
+    private class MessagePassage extends Passage {
+
+        private final Runnable write;
+
+        MessagePassage(Runnable write) {
             super(host);
-            this.bytes = bytes;
+            this.write = write;
         }
 
         @Override
         protected void pass() {
-            wire.accept(bytes);
+            write.run();
         }
 
         /** The client does not wait for a message, so the next one can follow a lost one. */
@@ -118,12 +152,12 @@ public final class Outbox {
 
         @Override
         protected void reset() {
-            resetSoon();
+            endSoon(reset);
         }
 
         @Override
         protected void close(String reason) {
-            resetSoon();
+            endSoon(reset);
         }
     }
 }

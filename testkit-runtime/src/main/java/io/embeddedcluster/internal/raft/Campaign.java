@@ -32,7 +32,7 @@ abstract class Campaign extends Role {
 
     @Override
     void begin() {
-        electionDeadline = core().randomElectionDeadline();
+        electionDeadline = core().randomCampaignDeadline();
     }
 
     @Override

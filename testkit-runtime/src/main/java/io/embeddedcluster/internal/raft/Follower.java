@@ -94,6 +94,13 @@ final class Follower extends Role {
         }
     }
 
+    @Override
+    void forgetLeader() {
+        leader = null;
+        electionDeadline = core().randomEarlyDeadline();
+        core().announce();
+    }
+
     private void onLeaderContact(NodeName from) {
         leader = from;
         lastHeard = core().now();

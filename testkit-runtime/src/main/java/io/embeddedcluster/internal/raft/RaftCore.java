@@ -34,6 +34,8 @@ final class RaftCore {
     /** After a snapshot, the log keeps at most this many bytes of older entries. */
     static final int TRAILING_BYTES = 4 << 20;
 
+    private static final int MOST_CAMPAIGN_HEARTBEATS = 9;
+
     private final RaftSpec spec;
     private final RaftRules rules;
     private final RaftEffects effects;
@@ -121,6 +123,11 @@ final class RaftCore {
         now = nowNanos;
         role.transferLeadership();
         role.flush();
+    }
+
+    void forgetLeader(long nowNanos) {
+        now = nowNanos;
+        role.forgetLeader();
     }
 
     /** {@return whether the driver must start a sync now} */
@@ -220,6 +227,19 @@ final class RaftCore {
                 + random.nextLong(
                         spec.electionTimeoutMin().toNanos(),
                         spec.electionTimeoutMax().toNanos());
+    }
+
+    /** {@return a point in time within the next heartbeat interval} */
+    long randomEarlyDeadline() {
+        return now + random.nextLong(spec.heartbeatInterval().toNanos());
+    }
+
+    /** {@return when a campaign has failed} A long election timeout protects a leader, and must not make a split vote expensive. */
+    long randomCampaignDeadline() {
+        long mostNanos = MOST_CAMPAIGN_HEARTBEATS * spec.heartbeatInterval().toNanos();
+        return spec.electionTimeoutMin().toNanos() > mostNanos
+                ? now + random.nextLong(mostNanos / 2, mostNanos)
+                : randomElectionDeadline();
     }
 
     void send(NodeName to, RaftMessage message) {

@@ -192,6 +192,16 @@ public final class RaftNode {
         host.execute(() -> event(c -> c.transferLeadership(host.clock().nanos())));
     }
 
+    /** Makes a follower seek a leader within a heartbeat interval, because the application knows that its leader is gone. */
+    public void forgetLeader() {
+        event(c -> c.forgetLeader(host.clock().nanos()));
+    }
+
+    /** {@return whether this node has stopped, for example because its disk has failed} */
+    public boolean isStopped() {
+        return isStopped;
+    }
+
     /** Stops this node: from now on it sends, answers and applies nothing. */
     public void stop() {
         isStopped = true;

@@ -77,6 +77,8 @@ abstract class Role {
 
     void transferLeadership() {}
 
+    void forgetLeader() {}
+
     /** {@return the nodes that have answered this leader within an election timeout} */
     List<NodeName> activePeers() {
         return List.of();

@@ -1,18 +1,11 @@
 package io.embeddedcluster.redis.internal.recording;
 
-import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.history.Outcome;
-import io.embeddedcluster.internal.history.OperationRecording;
+import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.queue.QueueLog;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** The operations of all clients of the servers. Threading: any thread. */
-public final class RedisRecording extends OperationRecording<Operation> {
+public final class RedisRecording extends PlainRecording {
 
     private final QueueRecording queues;
 
@@ -25,47 +18,5 @@ public final class RedisRecording extends OperationRecording<Operation> {
     /** {@return what happens to the lists and streams} */
     public QueueRecording queues() {
         return queues;
-    }
-
-    @Override
-    protected byte[] encode(Operation each) {
-        List<byte[]> texts = Stream.of(
-                        each.client(),
-                        each.node(),
-                        each.function(),
-                        each.subject(),
-                        each.detail(),
-                        each.outcome().name())
-                .map(text -> text.getBytes(StandardCharsets.UTF_8))
-                .toList();
-        int textBytes =
-                texts.stream().mapToInt(text -> Integer.BYTES + text.length).sum();
-        ByteBuffer out = ByteBuffer.allocate(textBytes + 2 * Long.BYTES);
-        texts.forEach(text -> out.putInt(text.length).put(text));
-        return out.putLong(each.beginMicros()).putLong(each.endMicros()).array();
-    }
-
-    @Override
-    protected Function<ByteBuffer, Operation> newDecoder() {
-        return in -> new Operation(
-                text(in),
-                text(in),
-                text(in),
-                text(in),
-                text(in),
-                Outcome.valueOf(text(in)),
-                in.getLong(),
-                in.getLong());
-    }
-
-    private static String text(ByteBuffer in) {
-        byte[] bytes = new byte[in.getInt()];
-        in.get(bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    @Override
-    protected long beginMicros(Operation operation) {
-        return operation.beginMicros();
     }
 }
