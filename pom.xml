@@ -58,6 +58,7 @@
     <zookeeper.client.version>3.9.6</zookeeper.client.version>
     <curator.version>5.9.0</curator.version>
     <jedis.version>7.5.3</jedis.version>
+    <amqp.client.version>5.38.0</amqp.client.version>
     <!-- What belongs together in Spring Boot 3.5; the profile has the next generation. -->
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.version>6.2.19</spring.version>
@@ -139,6 +140,11 @@
       <dependency>
         <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-redis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-rabbitmq</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -657,6 +663,7 @@
         <module>testkit-spring</module>
         <module>testkit-examples</module>
         <module>testkit-redis</module>
+        <module>testkit-rabbitmq</module>
         <module>testkit-all</module>
       </modules>
       <build>

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.embeddedcluster</groupId>
+    <artifactId>testkit-system</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../build-support/testkit-system/pom.xml</relativePath>
+  </parent>
+  <artifactId>testkit-rabbitmq</artifactId>
+  <name>testkit-rabbitmq</name>
+  <description>A RabbitMQ cluster in the JVM of a test.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <module.name>io.embeddedcluster.rabbitmq</module.name>
+  </properties>
+
+  <dependencies>
+    <!-- The user's own client, in the user's version. -->
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>${amqp.client.version}</version>
+      <optional>true</optional>
+    </dependency>
+  </dependencies>
+</project>

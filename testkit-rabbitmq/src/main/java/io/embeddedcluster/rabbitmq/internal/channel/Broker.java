@@ -1,0 +1,7 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
+import io.embeddedcluster.rabbitmq.internal.link.QueueLinks;
+
+/** What the channels of one node share. */
+public record Broker(NodeParts node, QueueLinks links, DirectReplies replies) {}

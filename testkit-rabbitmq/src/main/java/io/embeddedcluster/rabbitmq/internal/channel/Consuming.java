@@ -1,0 +1,320 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+import io.embeddedcluster.rabbitmq.internal.link.QueueLink;
+import io.embeddedcluster.rabbitmq.internal.link.Recipient;
+import io.embeddedcluster.rabbitmq.internal.message.Delivery;
+import io.embeddedcluster.rabbitmq.internal.message.Envelope;
+import io.embeddedcluster.rabbitmq.internal.queue.Notice;
+import io.embeddedcluster.rabbitmq.internal.queue.QueueCommand;
+import io.embeddedcluster.rabbitmq.internal.queue.Subscriber;
+import io.embeddedcluster.rabbitmq.internal.queue.Subscription;
+import io.embeddedcluster.rabbitmq.internal.topology.Permission;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import io.embeddedcluster.rabbitmq.internal.topology.Resource;
+import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
+import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.Table;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consumers and the gets of one channel, and its prefetch counts.
+ *
+ * @spec https://www.rabbitmq.com/docs/consumer-prefetch Consumer prefetch
+ * @spec https://www.rabbitmq.com/docs/consumer-cancel Consumer cancel notification
+ */
+final class Consuming {
+
+    /** The consumer of direct replies. */
+    private record ReplyConsumer(String tag, String address) {}
+
+    private final Channel channel;
+    private final Guard guard;
+    private final Map<String, QueueConsumer> consumers = new LinkedHashMap<>();
+
+    /** The queues that may have a consumer or an unacknowledged message of this channel. */
+    private final Set<QueueLink> used = new LinkedHashSet<>();
+
+    /** The consumers whose queues wait for room under the global prefetch count. */
+    private final Set<QueueConsumer> knocking = new LinkedHashSet<>();
+
+    private @Nullable ReplyConsumer replyConsumer;
+    private int prefetchCount;
+    private int globalPrefetchCount;
+
+    Consuming(Channel channel) {
+        this.channel = channel;
+        this.guard = channel.guard;
+    }
+
+    int prefetchCount() {
+        return prefetchCount;
+    }
+
+    Optional<String> replyAddress() {
+        return Optional.ofNullable(replyConsumer).map(ReplyConsumer::address);
+    }
+
+    List<ChannelView.ConsumerView> views() {
+        return consumers.values().stream()
+                .map(each -> new ChannelView.ConsumerView(
+                        each.tag, each.link.queue().name(), each.subscription, each.arguments))
+                .toList();
+    }
+
+    private QueueLink readable(String queue) {
+        Resource name = channel.queues.named(queue);
+        guard.require(Permission.Access.READ, name);
+        QueueLink link = channel.broker.links().to(guard.usable(name));
+        if (used.add(link)) {
+            used.removeIf(old -> guard.node().topology().queue(old.queue().id()).isEmpty());
+        }
+        return link;
+    }
+
+    void get(Turn turn, ClientMethod.Get method) {
+        QueueLink link = readable(method.queue());
+        QueueDefinition queue = link.queue();
+        if (queue.isQuorum() && queue.arguments().isTrue("x-single-active-consumer")) {
+            throw ReplyCode.RESOURCE_LOCKED.because("cannot obtain access to locked " + queue.name()
+                    + ". basic.get operations are not supported by quorum queues with single active consumer");
+        }
+        turn.call(
+                queue,
+                id -> new QueueCommand.Take(id, channel.id, !method.isNoAck()),
+                result -> result.delivery()
+                        .ifPresentOrElse(
+                                delivery -> turn.replyBy(channel.deliveries.begin(
+                                        link,
+                                        delivery,
+                                        method.isNoAck()
+                                                ? OptionalLong.empty()
+                                                : OptionalLong.of(channel.deliveries.timeoutMillis(queue)),
+                                        tag -> new ServerMethod.GetOk(
+                                                tag,
+                                                delivery.isRedelivered(),
+                                                delivery.message().exchange(),
+                                                delivery.message().key(),
+                                                result.messageCount(),
+                                                delivery.content()))),
+                                () -> {
+                                    turn.request().wasInVain();
+                                    turn.reply(ServerMethod.Fixed.GET_EMPTY);
+                                }));
+    }
+
+    void consume(Turn turn, ClientMethod.Consume method) {
+        if (consumers.containsKey(method.tag())) {
+            throw ReplyCode.NOT_ALLOWED.because("attempt to reuse consumer tag '" + method.tag() + "'");
+        }
+        String tag = method.tag().isEmpty() ? turn.generatedName("amq.ctag-") : method.tag();
+        if (method.queue().equals(DirectReplies.QUEUE)) {
+            consumeReplies(method, tag);
+            turn.reply(new ServerMethod.ConsumeOk(tag));
+            return;
+        }
+        QueueLink link = readable(method.queue());
+        QueueDefinition queue = link.queue();
+        QueueArguments.checkOfConsumer(queue, method.arguments());
+        if (queue.isQuorum() && globalPrefetchCount > 0) {
+            throw ReplyCode.NOT_IMPLEMENTED.because(queue.name() + " does not support global qos");
+        }
+        Subscription subscription = new Subscription(
+                guard.node().ids().next(),
+                channel.id,
+                !method.isNoAck(),
+                method.isExclusive(),
+                prefetchCount,
+                method.arguments().whole("x-priority").orElse(0));
+        turn.call(queue, id -> new QueueCommand.Subscribe(id, subscription, globalPrefetchCount > 0), result -> {
+            if (result.status() == Notice.Status.IN_USE) {
+                throw ReplyCode.ACCESS_REFUSED.because(queue.name() + " in exclusive use");
+            }
+            QueueConsumer consumer = new QueueConsumer(tag, link, subscription, method.arguments());
+            consumers.put(tag, consumer);
+            link.attach(subscription.id(), consumer);
+            turn.reply(new ServerMethod.ConsumeOk(tag));
+        });
+    }
+
+    private void consumeReplies(ClientMethod.Consume method, String tag) {
+        if (!method.isNoAck() || replyConsumer != null) {
+            throw ReplyCode.PRECONDITION_FAILED.because(
+                    method.isNoAck() ? "reply consumer already set" : "reply consumer cannot acknowledge");
+        }
+        replyConsumer = new ReplyConsumer(tag, channel.broker.replies().open(reply -> {
+            ServerMethod deliver = new ServerMethod.Deliver(
+                    tag, channel.deliveries.nextTag(), false, reply.exchange(), reply.key(), reply.content());
+            channel.owner.push(DirectReplies.QUEUE, () -> channel.write(deliver));
+        }));
+    }
+
+    private void endReplies() {
+        replyAddress().ifPresent(channel.broker.replies()::close);
+        replyConsumer = null;
+    }
+
+    /** The consumer still gets the messages that its queue has sent before it has seen the cancellation. */
+    void cancel(Turn turn, ClientMethod.Cancel method) {
+        ServerMethod answer = new ServerMethod.CancelOk(method.tag());
+        if (replyConsumer != null && replyConsumer.tag().equals(method.tag())) {
+            endReplies();
+        }
+        QueueConsumer consumer = consumers.remove(method.tag());
+        if (consumer == null) {
+            turn.reply(answer);
+            return;
+        }
+        knocking.remove(consumer);
+        consumer.link.call(id -> new QueueCommand.Unsubscribe(id, consumer.subscription.id()), result -> {
+            consumer.link.detach(consumer.subscription.id());
+            grantRoom();
+            turn.resume(() -> turn.reply(answer));
+        });
+    }
+
+    /** A count for each consumer also ends the global count. */
+    void limit(Turn turn, ClientMethod.Qos method) {
+        if (method.prefetchBytes() != 0) {
+            throw ReplyCode.NOT_IMPLEMENTED.because("prefetch_size!=0 (" + method.prefetchBytes() + ")");
+        }
+        boolean wasLimited = globalPrefetchCount > 0;
+        globalPrefetchCount = method.isGlobal() ? method.prefetchCount() : 0;
+        prefetchCount = method.isGlobal() ? prefetchCount : method.prefetchCount();
+        if (wasLimited != (globalPrefetchCount > 0)) {
+            knocking.clear();
+            used.stream()
+                    .filter(link -> !link.queue().isQuorum())
+                    .forEach(link -> link.send(new QueueCommand.LimitChannel(channel.id, !wasLimited)));
+        }
+        grantRoom();
+        turn.reply(ServerMethod.Fixed.QOS_OK);
+    }
+
+    /** Lets queues deliver, as far as the global prefetch count has room. */
+    void grantRoom() {
+        while (!knocking.isEmpty()
+                && channel.deliveries.count()
+                                + consumers.values().stream()
+                                        .filter(each -> each.hasRoom)
+                                        .count()
+                        < globalPrefetchCount) {
+            QueueConsumer first = knocking.iterator().next();
+            knocking.remove(first);
+            first.hasRoom = true;
+            first.link.send(new QueueCommand.Grant(first.subscription.id()));
+        }
+    }
+
+    void onWritable() {
+        consumers.values().forEach(QueueConsumer::report);
+    }
+
+    /** Ends all consumers, and gives all messages back. The step runs when the classic queues have done so; RabbitMQ waits for no quorum queue. */
+    void release(Runnable done) {
+        endReplies();
+        consumers.values().forEach(consumer -> consumer.link.detach(consumer.subscription.id()));
+        consumers.clear();
+        knocking.clear();
+        channel.deliveries.clear();
+        Countdown open = new Countdown(done);
+        for (QueueLink link : used) {
+            Runnable released = link.queue().isQuorum() ? () -> {} : open.add();
+            link.call(id -> new QueueCommand.CloseChannel(id, channel.id), result -> released.run());
+        }
+        used.clear();
+        open.start();
+    }
+
+    private final class QueueConsumer implements Recipient {
+
+        private final String tag;
+        private final QueueLink link;
+        private final Subscription subscription;
+        private final Table arguments;
+        private final OptionalLong timeoutMillis;
+        private int unreportedUnits;
+
+        /** Whether the queue may send one message under the global prefetch count. */
+        private boolean hasRoom;
+
+        QueueConsumer(String tag, QueueLink link, Subscription subscription, Table arguments) {
+            this.tag = tag;
+            this.link = link;
+            this.subscription = subscription;
+            this.arguments = arguments;
+            this.timeoutMillis = subscription.needsAck()
+                    ? OptionalLong.of(arguments
+                            .whole(QueueArguments.CONSUMER_TIMEOUT)
+                            .orElseGet(() -> channel.deliveries.timeoutMillis(link.queue())))
+                    : OptionalLong.empty();
+        }
+
+        @Override
+        public void deliver(Delivery delivery) {
+            hasRoom = false;
+            if (!channel.isOpen()) {
+                return;
+            }
+            Envelope message = delivery.message();
+            Runnable send = channel.deliveries.begin(
+                    link,
+                    delivery,
+                    timeoutMillis,
+                    number -> new ServerMethod.Deliver(
+                            tag,
+                            number,
+                            delivery.isRedelivered(),
+                            message.exchange(),
+                            message.key(),
+                            delivery.content()));
+            channel.owner.push(link.queue().name().name(), send);
+            channel.owner.inOrder(() -> {
+                unreportedUnits += Subscriber.units(message);
+                report();
+            });
+        }
+
+        void report() {
+            if (unreportedUnits >= Subscriber.REPORTED_UNITS && channel.owner.isWritable()) {
+                link.send(new QueueCommand.Written(subscription.id(), unreportedUnits));
+                unreportedUnits = 0;
+            }
+        }
+
+        @Override
+        public void knock(boolean isWithdrawn) {
+            if (isWithdrawn) {
+                hasRoom = false;
+            } else if (consumers.get(tag) == this) {
+                knocking.add(this);
+            }
+            grantRoom();
+        }
+
+        @Override
+        public void lost() {
+            knocking.remove(this);
+            if (consumers.remove(tag, this)) {
+                guard.node()
+                        .host()
+                        .journal()
+                        .record(
+                                "consumer-cancelled",
+                                "client=" + guard.login().client() + " queue="
+                                        + link.queue().name().label());
+                if (channel.owner.wantsCancellations()) {
+                    channel.owner.inOrder(() -> channel.write(new ServerMethod.Cancel(tag)));
+                }
+            }
+        }
+    }
+}

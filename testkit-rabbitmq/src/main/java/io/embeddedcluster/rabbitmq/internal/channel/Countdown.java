@@ -1,0 +1,30 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+/** Runs a step when some other steps have ended. */
+public final class Countdown {
+
+    private final Runnable whenAllEnded;
+    private int openCount = 1;
+
+    /** Begins without steps. */
+    public Countdown(Runnable whenAllEnded) {
+        this.whenAllEnded = whenAllEnded;
+    }
+
+    /** {@return what one more step must call once, at its end} */
+    public Runnable add() {
+        openCount++;
+        return this::countDown;
+    }
+
+    /** Says that no more steps follow. */
+    public void start() {
+        countDown();
+    }
+
+    private void countDown() {
+        if (--openCount == 0) {
+            whenAllEnded.run();
+        }
+    }
+}

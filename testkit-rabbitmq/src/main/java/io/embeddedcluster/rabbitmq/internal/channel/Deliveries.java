@@ -1,0 +1,228 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+import io.embeddedcluster.internal.host.Timers;
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
+import io.embeddedcluster.rabbitmq.internal.link.QueueLink;
+import io.embeddedcluster.rabbitmq.internal.message.Delivery;
+import io.embeddedcluster.rabbitmq.internal.queue.QueueCommand;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.MethodId;
+import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
+import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deliveries of one channel that the client has not settled, and their time limit.
+ *
+ * @spec https://www.rabbitmq.com/docs/confirms#consumer-acknowledgements Consumer acknowledgements
+ * @spec https://www.rabbitmq.com/docs/4.2/consumers#acknowledgement-timeout Delivery acknowledgement timeout
+ */
+final class Deliveries {
+
+    private record Unacked(long tag, QueueLink link, Delivery delivery, long timeoutMillis, long dueMillis) {}
+
+    private record Decision(QueueCommand.Settlement how, List<Unacked> deliveries) {}
+
+    private final Channel channel;
+    private final NodeParts node;
+    private final NavigableMap<Long, Unacked> unacked = new TreeMap<>();
+    private final List<Decision> uncommitted = new ArrayList<>();
+    private long lastTag;
+    private Timers.@Nullable Timer timer;
+    private long timerMillis = Long.MAX_VALUE;
+
+    Deliveries(Channel channel) {
+        this.channel = channel;
+        this.node = channel.broker.node();
+    }
+
+    /** {@return how many deliveries count for a global prefetch count} */
+    int count() {
+        return unacked.size()
+                + uncommitted.stream()
+                        .mapToInt(decision -> decision.deliveries().size())
+                        .sum();
+    }
+
+    long nextTag() {
+        return ++lastTag;
+    }
+
+    Optional<String> queueOfTag(long tag) {
+        return Optional.ofNullable(tag == 0 ? unacked.lastEntry() : unacked.floorEntry(tag))
+                .map(entry -> entry.getValue().link().queue().name().name());
+    }
+
+    /** {@return the time limit for the deliveries of a queue} */
+    long timeoutMillis(QueueDefinition queue) {
+        return node.topology()
+                .effectiveArguments(queue)
+                .whole(QueueArguments.CONSUMER_TIMEOUT)
+                .orElse(node.config().consumerTimeoutMillis());
+    }
+
+    /**
+     * Gives a delivery its tag, and returns the step that sends it.
+     *
+     * @param timeoutMillis empty if the client acknowledges nothing
+     * @param method makes the method from the tag
+     */
+    Runnable begin(QueueLink link, Delivery delivery, OptionalLong timeoutMillis, LongFunction<ServerMethod> method) {
+        long tag = nextTag();
+        timeoutMillis.ifPresent(limit -> add(new Unacked(
+                tag, link, delivery, limit, node.host().clock().millis() + Math.min(limit, Integer.MAX_VALUE))));
+        String client = channel.owner.login().client();
+        node.watcher().delivered(link.queue(), delivery, client, timeoutMillis.isPresent());
+        return () -> {
+            channel.write(method.apply(tag));
+            node.watcher().left(link.queue(), delivery, client, timeoutMillis.isPresent());
+            channel.history.delivered(link.queue(), tag, delivery);
+        };
+    }
+
+    private void add(Unacked delivery) {
+        unacked.put(delivery.tag(), delivery);
+        if (delivery.dueMillis() < timerMillis) {
+            arm(delivery.dueMillis());
+        }
+    }
+
+    private void arm(long dueMillis) {
+        disarm();
+        timerMillis = dueMillis;
+        timer = node.host()
+                .timers()
+                .schedule(
+                        Duration.ofMillis(
+                                Math.max(0, dueMillis - node.host().clock().millis())),
+                        () -> {
+                            timerMillis = Long.MAX_VALUE;
+                            unacked.values().stream()
+                                    .min(Comparator.comparingLong(Unacked::dueMillis))
+                                    .ifPresent(oldest -> {
+                                        if (oldest.dueMillis()
+                                                <= node.host().clock().millis()) {
+                                            timeOut(oldest);
+                                        } else {
+                                            arm(oldest.dueMillis());
+                                        }
+                                    });
+                        });
+    }
+
+    private void disarm() {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
+    boolean timeOut(Predicate<QueueDefinition> queue) {
+        Optional<Unacked> oldest = unacked.values().stream()
+                .filter(each -> queue.test(each.link().queue()))
+                .findFirst();
+        oldest.ifPresent(this::timeOut);
+        return oldest.isPresent();
+    }
+
+    private void timeOut(Unacked late) {
+        channel.fail(
+                ReplyCode.PRECONDITION_FAILED.because("delivery acknowledgement on channel " + channel.number
+                        + " timed out. Timeout value used: " + late.timeoutMillis()
+                        + " ms. This timeout value can be configured, see consumers doc guide to learn more"),
+                0);
+    }
+
+    void settle(Turn turn, ClientMethod.Settle method) {
+        QueueCommand.Settlement how = method.id() == MethodId.ACK
+                ? QueueCommand.Settlement.ACK
+                : method.requeues() ? QueueCommand.Settlement.REQUEUE : QueueCommand.Settlement.DISCARD;
+        Decision decision = new Decision(how, take(method.tag(), method.isMultiple()));
+        Request request = turn.request();
+        // The client gets no answer. But a fault after this request must wait until the queues have the decision.
+        Countdown applied = new Countdown(() -> channel.owner.answer(request, () -> {}));
+        if (channel.publishing.isTransactional()) {
+            uncommitted.add(decision);
+        } else {
+            send(decision, applied);
+        }
+        applied.start();
+        channel.history.giveUp(request);
+        channel.owner.finished(request);
+        turn.end();
+    }
+
+    private List<Unacked> take(long tag, boolean isMultiple) {
+        boolean isAll = tag == 0 && isMultiple;
+        if (!isAll && !unacked.containsKey(tag)) {
+            throw ReplyCode.PRECONDITION_FAILED.because("unknown delivery tag " + Long.toUnsignedString(tag));
+        }
+        if (!isMultiple) {
+            return List.of(Objects.requireNonNull(unacked.remove(tag)));
+        }
+        Map<Long, Unacked> selected = isAll ? unacked : unacked.headMap(tag, true);
+        List<Unacked> taken = List.copyOf(selected.values());
+        selected.clear();
+        return taken;
+    }
+
+    private void send(Decision decision, Countdown applied) {
+        Map<QueueLink, List<Long>> ids = new LinkedHashMap<>();
+        for (Unacked each : decision.deliveries()) {
+            ids.computeIfAbsent(each.link(), link -> new ArrayList<>())
+                    .add(each.delivery().id());
+            if (decision.how() == QueueCommand.Settlement.ACK) {
+                node.watcher()
+                        .acknowledged(
+                                each.link().queue(),
+                                each.delivery().message(),
+                                channel.owner.login().client());
+            }
+        }
+        ids.forEach((link, some) -> {
+            Runnable done = applied.add();
+            link.send(new QueueCommand.Settle(decision.how(), some), isAccepted -> done.run());
+        });
+        channel.consuming.grantRoom();
+    }
+
+    void recover(Turn turn, ClientMethod.Recover method) {
+        if (!method.requeues()) {
+            throw ReplyCode.NOT_IMPLEMENTED.because("requeue=false");
+        }
+        send(new Decision(QueueCommand.Settlement.REQUEUE, take(0, true)), new Countdown(() -> {}));
+        turn.reply(ServerMethod.Fixed.RECOVER_OK);
+    }
+
+    void commit() {
+        List<Decision> all = List.copyOf(uncommitted);
+        uncommitted.clear();
+        all.forEach(decision -> send(decision, new Countdown(() -> {})));
+    }
+
+    /** The messages stay with the channel, as if the client had not settled them. */
+    void rollBack() {
+        uncommitted.forEach(decision -> decision.deliveries().forEach(this::add));
+        uncommitted.clear();
+    }
+
+    void clear() {
+        unacked.clear();
+        uncommitted.clear();
+        disarm();
+    }
+}

@@ -1,0 +1,161 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+import io.embeddedcluster.rabbitmq.internal.topology.Binding;
+import io.embeddedcluster.rabbitmq.internal.topology.Change;
+import io.embeddedcluster.rabbitmq.internal.topology.Equivalence;
+import io.embeddedcluster.rabbitmq.internal.topology.Exchange;
+import io.embeddedcluster.rabbitmq.internal.topology.ExchangeType;
+import io.embeddedcluster.rabbitmq.internal.topology.Permission;
+import io.embeddedcluster.rabbitmq.internal.topology.Resource;
+import io.embeddedcluster.rabbitmq.internal.topology.Router;
+import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
+import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
+import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
+import java.util.List;
+
+/**
+ * Declares and deletes exchanges, and adds and removes bindings.
+ *
+ * @spec https://www.rabbitmq.com/docs/exchanges Exchanges
+ */
+final class ExchangeMethods {
+
+    private static final List<String> MATCH_MODES = List.of("all", "any", "all-with-x", "any-with-x");
+
+    private final Channel channel;
+    private final Guard guard;
+
+    ExchangeMethods(Channel channel) {
+        this.channel = channel;
+        this.guard = channel.guard;
+    }
+
+    void declare(Turn turn, ClientMethod.DeclareExchange method) {
+        Resource name = guard.exchange(Guard.strip(method.exchange()));
+        if (method.isPassive()) {
+            Guard.requireNotDefault(name);
+            existing(name);
+            turn.reply(ServerMethod.Fixed.EXCHANGE_DECLARE_OK);
+            return;
+        }
+        ExchangeType type = ExchangeType.of(method.type())
+                .orElseThrow(
+                        () -> ReplyCode.PRECONDITION_FAILED.because("unknown exchange type '" + method.type() + "'"));
+        Guard.requireNotDefault(name);
+        guard.require(Permission.Access.CONFIGURE, name);
+        if (!guard.host().has(name)) {
+            Guard.requireFreeName(name);
+            guard.requireForwarding(name, method.arguments(), Exchange.ALTERNATE);
+            turn.change(
+                    new Change.AddExchange(new Exchange(
+                            name,
+                            type,
+                            method.isDurable(),
+                            method.isAutoDelete(),
+                            method.isInternal(),
+                            method.arguments())),
+                    () -> "failed to declare " + name + " because the operation timed out",
+                    turn::retry);
+            return;
+        }
+        Exchange exchange = existing(name);
+        Equivalence equivalence = new Equivalence(name);
+        equivalence.require("type", type.word(), exchange.type().word());
+        equivalence.require("durable", method.isDurable(), exchange.isDurable());
+        equivalence.require("auto_delete", method.isAutoDelete(), exchange.isAutoDelete());
+        equivalence.require("internal", method.isInternal(), exchange.isInternal());
+        equivalence.requireArguments(List.of(Exchange.ALTERNATE), method.arguments(), exchange.arguments());
+        turn.reply(ServerMethod.Fixed.EXCHANGE_DECLARE_OK);
+    }
+
+    private Exchange existing(Resource name) {
+        return guard.host().exchange(name.name()).orElseThrow(name::notFound);
+    }
+
+    void delete(Turn turn, ClientMethod.DeleteExchange method) {
+        Resource name = guard.exchange(Guard.strip(method.exchange()));
+        Guard.requireNotDefault(name);
+        if (name.name().startsWith("amq.")) {
+            throw ReplyCode.ACCESS_REFUSED.because("deletion of system " + name + " not allowed");
+        }
+        guard.require(Permission.Access.CONFIGURE, name);
+        turn.change(
+                new Change.RemoveExchange(name, method.ifUnused()),
+                () -> "failed to delete " + name + " due to a timeout",
+                () -> {
+                    if (method.ifUnused() && guard.host().isSource(name.name())) {
+                        throw ReplyCode.PRECONDITION_FAILED.because(name + " in use");
+                    }
+                    turn.reply(ServerMethod.Fixed.EXCHANGE_DELETE_OK);
+                });
+    }
+
+    void bind(Turn turn, ClientMethod.Bind method) {
+        String given =
+                method.isOfQueue() ? channel.queues.named(method.destination()).name() : method.destination();
+        Resource destination = new Resource(method.isOfQueue(), guard.login().virtualHost(), Guard.strip(given));
+        Resource source = guard.exchange(Guard.strip(method.source()));
+        String key = method.isOfQueue()
+                        && method.destination().isEmpty()
+                        && method.key().isEmpty()
+                ? given
+                : method.key();
+        guard.require(Permission.Access.WRITE, destination);
+        Guard.requireNotDefault(destination);
+        Guard.requireNotDefault(source);
+        guard.require(Permission.Access.READ, source);
+        guard.host()
+                .exchange(source.name())
+                .ifPresent(exchange -> guard.requireTopic(Permission.Access.READ, exchange, key));
+        Binding binding = new Binding(source.name(), destination, key, method.arguments());
+        if (method.adds()) {
+            add(turn, binding, existing(source));
+        } else {
+            remove(turn, binding);
+        }
+    }
+
+    private void add(Turn turn, Binding binding, Exchange source) {
+        Resource destination = binding.destination();
+        if (!guard.host().has(destination)) {
+            throw destination.notFound();
+        }
+        if (source.type() == ExchangeType.HEADERS) {
+            binding.arguments().get(Router.MATCH).ifPresent(ExchangeMethods::checkMatchMode);
+        }
+        if (destination.isQueue()) {
+            guard.usable(destination);
+        }
+        if (guard.host().has(binding)) {
+            turn.reply(destination.isQueue() ? ServerMethod.Fixed.QUEUE_BIND_OK : ServerMethod.Fixed.EXCHANGE_BIND_OK);
+        } else {
+            turn.change(new Change.AddBinding(binding), () -> "Could not add binding due to timeout", turn::retry);
+        }
+    }
+
+    private static void checkMatchMode(FieldValue mode) {
+        if (mode.asText().isEmpty()) {
+            throw ReplyCode.PRECONDITION_FAILED.because("Invalid x-match field type " + mode.typeName() + " (value "
+                    + mode.shown() + "); expected longstr");
+        }
+        if (!MATCH_MODES.contains(mode.shown())) {
+            throw ReplyCode.PRECONDITION_FAILED.because("Invalid x-match field value <<\"" + mode.shown()
+                    + "\">>; expected all, any, all-with-x, or any-with-x");
+        }
+    }
+
+    private void remove(Turn turn, Binding binding) {
+        Resource destination = binding.destination();
+        if (destination.isQueue() && guard.host().has(binding)) {
+            guard.usable(destination);
+        }
+        turn.change(
+                new Change.RemoveBinding(binding),
+                () -> "Could not remove binding due to timeout",
+                () -> turn.reply(
+                        destination.isQueue()
+                                ? ServerMethod.Fixed.QUEUE_UNBIND_OK
+                                : ServerMethod.Fixed.EXCHANGE_UNBIND_OK));
+    }
+}

@@ -1,0 +1,25 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+import io.embeddedcluster.rabbitmq.internal.message.Envelope;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import java.util.List;
+
+/** One message of a channel, until all its queues have answered. */
+final class Publication {
+
+    final Request request;
+    final Envelope message;
+    final List<QueueDefinition> queues;
+
+    /** The number that its confirm has; 0 without confirms. */
+    long number;
+
+    int openCount;
+    boolean isRefused;
+
+    Publication(Request request, Envelope message, List<QueueDefinition> queues) {
+        this.request = request;
+        this.message = message;
+        this.queues = queues;
+    }
+}

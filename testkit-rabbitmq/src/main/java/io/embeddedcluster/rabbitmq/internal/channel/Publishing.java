@@ -1,0 +1,212 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.host.HeapShare;
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
+import io.embeddedcluster.rabbitmq.internal.link.Completion;
+import io.embeddedcluster.rabbitmq.internal.message.Envelope;
+import io.embeddedcluster.rabbitmq.internal.message.MessageWatcher;
+import io.embeddedcluster.rabbitmq.internal.message.Promise;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import io.embeddedcluster.rabbitmq.internal.topology.Router;
+import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
+import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the messages of one channel: at once, with confirms, or at the commit of a transaction.
+ *
+ * @spec https://www.rabbitmq.com/docs/semantics#tx Transactions
+ */
+final class Publishing {
+
+    private static final long MOST_TRANSACTION_BYTES = HeapShare.limit(Integer.MAX_VALUE);
+    private static final int OVERHEAD_BYTES = 400;
+
+    private final Channel channel;
+    private final NodeParts node;
+    private @Nullable Confirms confirms;
+
+    /** The messages of the open transaction; null if the channel has no transactions. */
+    private @Nullable List<Publication> uncommitted;
+
+    private long uncommittedBytes;
+
+    Publishing(Channel channel) {
+        this.channel = channel;
+        this.node = channel.broker.node();
+    }
+
+    boolean hasConfirms() {
+        return confirms != null;
+    }
+
+    boolean isTransactional() {
+        return uncommitted != null;
+    }
+
+    int unconfirmedCount() {
+        return confirms == null ? 0 : confirms.openCount();
+    }
+
+    void selectConfirms(Turn turn) {
+        if (isTransactional()) {
+            throw ReplyCode.PRECONDITION_FAILED.because("cannot switch from tx to confirm mode");
+        }
+        confirms = confirms == null ? new Confirms(channel, this::answered) : confirms;
+        turn.reply(ServerMethod.Fixed.CONFIRM_SELECT_OK);
+    }
+
+    void selectTransactions(Turn turn) {
+        if (hasConfirms()) {
+            throw ReplyCode.PRECONDITION_FAILED.because("cannot switch from confirm to tx mode");
+        }
+        uncommitted = uncommitted == null ? new ArrayList<>() : uncommitted;
+        turn.reply(ServerMethod.Fixed.TX_SELECT_OK);
+    }
+
+    void publish(Turn turn, ClientMethod.Publish method) {
+        Request request = turn.request();
+        if (request.twist() == Request.Twist.DOUBLED) {
+            Publication copy = route(new Request(
+                    new ClientMethod.Publish(method.exchange(), method.key(), false, method.isImmediate()),
+                    request.content()));
+            if (!keepUntilCommit(copy)) {
+                send(
+                        copy,
+                        () -> node.watcher().answered(copy.message.id(), copy.queues, MessageWatcher.Receipt.UNASKED));
+            }
+        }
+        Publication publication = route(request);
+        Confirms asked = confirms;
+        if (keepUntilCommit(publication)) {
+            channel.owner.answer(request, () -> {});
+            channel.owner.finished(request);
+        } else if (asked != null) {
+            asked.begin(publication);
+            send(publication, () -> {
+                asked.end(publication);
+                channel.owner.finished(request);
+            });
+        } else {
+            send(publication, () -> {
+                node.watcher().answered(publication.message.id(), publication.queues, MessageWatcher.Receipt.UNASKED);
+                channel.history.giveUp(request);
+                channel.owner.answer(request, () -> {});
+                channel.owner.finished(request);
+            });
+        }
+        turn.end();
+    }
+
+    private Publication route(Request request) {
+        Intake intake = Intake.of(
+                (ClientMethod.Publish) request.method(),
+                request.content(),
+                channel.guard,
+                channel.consuming.replyAddress());
+        Envelope message = intake.message();
+        return new Publication(
+                request,
+                message,
+                Router.route(channel.guard.host(), message.exchange(), message.allKeys(), intake.headers()));
+    }
+
+    private boolean keepUntilCommit(Publication publication) {
+        if (uncommitted == null) {
+            return false;
+        }
+        uncommittedBytes += publication.message.bodyBytes() + OVERHEAD_BYTES;
+        if (uncommittedBytes > MOST_TRANSACTION_BYTES) {
+            throw ReplyCode.PRECONDITION_FAILED.because(
+                    "the transaction would fill the heap of the test (expected: a commit after at most "
+                            + MOST_TRANSACTION_BYTES + " bytes)");
+        }
+        return uncommitted.add(publication);
+    }
+
+    /** A queue of a transaction can be deleted before the commit. */
+    private void send(Publication publication, Runnable whenEnded) {
+        Envelope message = publication.message;
+        MessageWatcher.Publisher publisher = new MessageWatcher.Publisher(
+                channel.id, channel.owner.login().client(), hasConfirms() || isTransactional());
+        publication.isRefused = publication.request.twist() == Request.Twist.REFUSED;
+        if (!publication.isRefused && !channel.broker.replies().send(message) && publication.queues.isEmpty()) {
+            noRoute(publication, publisher);
+        }
+        node.watcher().published(message, publisher, publication.queues);
+        publication.openCount = 1;
+        Completion completion = isAccepted -> {
+            publication.isRefused |= !isAccepted && node.keeps(Promise.NACK_IF_REFUSED);
+            if (--publication.openCount == 0) {
+                whenEnded.run();
+            }
+        };
+        for (QueueDefinition queue : publication.isRefused ? List.<QueueDefinition>of() : publication.queues) {
+            if (node.topology().queue(queue.id()).isPresent()) {
+                publication.openCount++;
+                channel.broker.links().to(queue).publish(message, publisher.asksForConfirm(), completion);
+            }
+        }
+        completion.done(true);
+    }
+
+    /** The client gets a mandatory message back before its confirm. */
+    private void noRoute(Publication publication, MessageWatcher.Publisher publisher) {
+        Envelope message = publication.message;
+        if (((ClientMethod.Publish) publication.request.method()).isMandatory()) {
+            channel.owner.inOrder(
+                    () -> channel.write(new ServerMethod.Return(message.exchange(), message.key(), message.content())));
+        } else {
+            node.watcher().unroutable(message, publisher);
+        }
+    }
+
+    private void answered(Publication publication) {
+        node.watcher()
+                .answered(
+                        publication.message.id(),
+                        publication.queues,
+                        publication.isRefused ? MessageWatcher.Receipt.REFUSED : MessageWatcher.Receipt.CONFIRMED);
+        channel.history.end(
+                publication.request,
+                publication.isRefused ? Outcome.INFO : Outcome.OK,
+                publication.isRefused ? "nack" : "queues=" + publication.queues.size());
+    }
+
+    private List<Publication> endTransaction() {
+        List<Publication> all = uncommitted;
+        if (all == null) {
+            throw ReplyCode.PRECONDITION_FAILED.because("channel is not transactional");
+        }
+        uncommitted = new ArrayList<>();
+        uncommittedBytes = 0;
+        return all;
+    }
+
+    /** A commit is not atomic: if one queue refuses a message, the other messages and the acknowledgements still count. */
+    void commit(Turn turn) {
+        List<Publication> all = endTransaction();
+        Countdown open = new Countdown(() -> turn.resume(() -> {
+            if (all.stream().anyMatch(each -> each.isRefused)) {
+                throw ReplyCode.PRECONDITION_FAILED.because("partial tx completion");
+            }
+            turn.replyBy(() -> {
+                channel.write(ServerMethod.Fixed.TX_COMMIT_OK);
+                all.forEach(this::answered);
+            });
+        }));
+        all.forEach(publication -> send(publication, open.add()));
+        channel.deliveries.commit();
+        open.start();
+    }
+
+    void rollBack(Turn turn) {
+        endTransaction().forEach(each -> channel.history.end(each.request, Outcome.FAIL, "rolled-back"));
+        channel.deliveries.rollBack();
+        turn.reply(ServerMethod.Fixed.TX_ROLLBACK_OK);
+    }
+}

@@ -1,0 +1,232 @@
+package io.embeddedcluster.rabbitmq.internal.channel;
+
+import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
+import io.embeddedcluster.rabbitmq.internal.link.QueueLink;
+import io.embeddedcluster.rabbitmq.internal.queue.Notice;
+import io.embeddedcluster.rabbitmq.internal.queue.QueueCommand;
+import io.embeddedcluster.rabbitmq.internal.topology.Change;
+import io.embeddedcluster.rabbitmq.internal.topology.Equivalence;
+import io.embeddedcluster.rabbitmq.internal.topology.Permission;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueKind;
+import io.embeddedcluster.rabbitmq.internal.topology.Resource;
+import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
+import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.Table;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Declares, purges and deletes queues.
+ *
+ * @spec https://www.rabbitmq.com/docs/queues Queues
+ */
+final class QueueMethods {
+
+    /** A declaration of a quorum queue without a leader gets no numbers after this time. */
+    private static final Duration LEADER_PATIENCE = Duration.ofMillis(500);
+
+    private final Channel channel;
+    private final NodeParts node;
+    private final Guard guard;
+    private String lastDeclared = "";
+
+    QueueMethods(Channel channel) {
+        this.channel = channel;
+        this.node = channel.broker.node();
+        this.guard = channel.guard;
+    }
+
+    /** {@return the queue that a method names} An empty name stands for the last queue that the channel has declared. */
+    Resource named(String name) {
+        if (name.isEmpty() && lastDeclared.isEmpty()) {
+            throw ReplyCode.NOT_FOUND.because("no previously declared queue");
+        }
+        return guard.queue(name.isEmpty() ? lastDeclared : name);
+    }
+
+    void declare(Turn turn, ClientMethod.DeclareQueue method) {
+        Resource given = guard.queue(Guard.strip(method.queue()));
+        if (method.queue().startsWith(DirectReplies.QUEUE)) {
+            channel.broker
+                    .replies()
+                    .ask(
+                            given.name(),
+                            exists -> turn.resume(() -> {
+                                if (!exists) {
+                                    throw given.notFound();
+                                }
+                                reply(turn, given, 0, 1);
+                            }));
+        } else if (method.isPassive()) {
+            count(turn, guard.usable(given));
+        } else {
+            declare(turn, method, given, withType(method));
+        }
+    }
+
+    /** The default type counts only for a queue that can have this type. */
+    private Table withType(ClientMethod.DeclareQueue method) {
+        if (method.arguments().get(QueueArguments.TYPE).isPresent()) {
+            return method.arguments();
+        }
+        String type = guard.host()
+                .metadata()
+                .text("default_queue_type")
+                .filter(word -> !word.equals("undefined"))
+                .orElse(node.config().defaultQueueType());
+        return method.arguments()
+                .with(
+                        QueueArguments.TYPE,
+                        method.isDurable() && !method.isExclusive() && !method.isAutoDelete()
+                                ? type
+                                : QueueKind.CLASSIC.word());
+    }
+
+    private void declare(Turn turn, ClientMethod.DeclareQueue method, Resource given, Table arguments) {
+        Guard.requireFreeName(given);
+        if (given.name().isEmpty()
+                && arguments.text(QueueArguments.TYPE).flatMap(QueueKind::of).equals(Optional.of(QueueKind.QUORUM))) {
+            throw ReplyCode.PRECONDITION_FAILED.because(
+                    "Cannot declare a server-named queue for type " + QueueKind.QUORUM.module());
+        }
+        Resource name = given.name().isEmpty() ? guard.queue(turn.generatedName("amq.gen-")) : given;
+        guard.require(Permission.Access.CONFIGURE, name);
+        long ownerId = method.isExclusive() ? guard.login().connectionId() : 0;
+        boolean isDurable = method.isDurable() && !method.isExclusive();
+        QueueDefinition existing = guard.host().queue(name.name()).orElse(null);
+        if (existing != null) {
+            if (existing.ownerId() != ownerId) {
+                throw Guard.locked(name);
+            }
+            Equivalence equivalence = new Equivalence(name);
+            equivalence.require("durable", isDurable, existing.isDurable());
+            equivalence.require("auto_delete", method.isAutoDelete(), existing.isAutoDelete());
+            equivalence.requireArguments(QueueArguments.of(existing.kind()), arguments, existing.arguments());
+            count(turn, existing);
+            return;
+        }
+        guard.requireForwarding(name, arguments, QueueArguments.DEAD_LETTER_EXCHANGE);
+        QueueKind kind = QueueArguments.check(name, arguments);
+        if (kind == QueueKind.QUORUM && (method.isAutoDelete() || !isDurable)) {
+            throw ReplyCode.PRECONDITION_FAILED.because("invalid property '"
+                    + (method.isAutoDelete() ? "auto-delete" : method.isExclusive() ? "exclusive-owner" : "non-durable")
+                    + "' for " + name);
+        }
+        create(
+                turn,
+                new QueueDefinition(
+                        node.ids().next(),
+                        name,
+                        kind,
+                        isDurable,
+                        method.isAutoDelete(),
+                        ownerId,
+                        arguments,
+                        members(kind, arguments, method.isExclusive())));
+    }
+
+    /** The leader comes first. Of the other nodes, the running nodes with the fewest queues come first. */
+    private List<Integer> members(QueueKind kind, Table arguments, boolean isExclusive) {
+        boolean isLocal = isExclusive
+                || arguments
+                        .text("x-queue-leader-locator")
+                        .orElse(node.config().leaderLocator())
+                        .equals("client-local");
+        long size = kind == QueueKind.CLASSIC
+                ? 1
+                : arguments
+                        .whole("x-quorum-initial-group-size")
+                        .orElse(node.config().quorumSize());
+        if (isLocal && size == 1) {
+            return List.of(node.self());
+        }
+        Map<Integer, Long> counts = node.topology().queues().stream()
+                .collect(Collectors.groupingBy(QueueDefinition::home, TreeMap::new, Collectors.counting()));
+        return node.peers().all().stream()
+                .sorted(Comparator.<Integer, Boolean>comparing(each -> !isLocal || each != node.self())
+                        .thenComparing(each -> !node.peers().isUp(each))
+                        .thenComparing(each -> counts.getOrDefault(each, 0L)))
+                .limit(size)
+                .toList();
+    }
+
+    private void create(Turn turn, QueueDefinition queue) {
+        if (queue.ownerId() != 0) {
+            channel.owner.willOwnQueue();
+        }
+        turn.change(
+                new Change.AddQueue(queue),
+                () -> "Could not declare " + (queue.isQuorum() ? "quorum " : "") + queue.name() + " on node '"
+                        + Ids.erlangName(node.self()) + "' because the metadata store operation timed out",
+                turn::retry);
+    }
+
+    private void count(Turn turn, QueueDefinition queue) {
+        if (turn.request().method().isNoWait()) {
+            reply(turn, queue.name(), 0, 0);
+            return;
+        }
+        turn.call(
+                queue,
+                QueueCommand.Count::new,
+                result -> reply(turn, queue.name(), result.messageCount(), result.consumerCount()));
+        if (queue.isQuorum()) {
+            answerWithoutLeader(turn, queue, channel.broker.links().to(queue));
+        }
+    }
+
+    /** A minority answers a declaration of a quorum queue. */
+    private void answerWithoutLeader(Turn turn, QueueDefinition queue, QueueLink link) {
+        turn.after(LEADER_PATIENCE, () -> {
+            if (link.hasLeader()) {
+                answerWithoutLeader(turn, queue, link);
+            } else {
+                reply(turn, queue.name(), 0, 0);
+            }
+        });
+    }
+
+    private void reply(Turn turn, Resource queue, int readyCount, int consumerCount) {
+        lastDeclared = queue.name();
+        turn.reply(new ServerMethod.DeclareOk(queue.name(), readyCount, consumerCount));
+    }
+
+    void purge(Turn turn, ClientMethod.PurgeQueue method) {
+        Resource name = named(method.queue());
+        guard.require(Permission.Access.READ, name);
+        turn.call(
+                guard.usable(name),
+                QueueCommand.Purge::new,
+                result -> turn.reply(new ServerMethod.PurgeOk(result.messageCount())));
+    }
+
+    void delete(Turn turn, ClientMethod.DeleteQueue method) {
+        Resource name = guard.queue(Guard.strip(named(method.queue()).name()));
+        guard.require(Permission.Access.CONFIGURE, name);
+        if (!guard.host().has(name)) {
+            turn.reply(new ServerMethod.DeleteOk(0));
+            return;
+        }
+        QueueDefinition queue = guard.usable(name);
+        if (queue.isQuorum() && (method.ifUnused() || method.ifEmpty())) {
+            throw ReplyCode.NOT_IMPLEMENTED.because("cannot delete " + name + ". queue.delete operations with "
+                    + (method.ifUnused() ? "if-unused" : "if-empty") + " flag set are not supported by quorum queues");
+        }
+        turn.call(queue, id -> new QueueCommand.Delete(id, method.ifUnused(), method.ifEmpty()), result -> {
+            if (result.status() != Notice.Status.OK) {
+                throw ReplyCode.PRECONDITION_FAILED.because(
+                        name + (result.status() == Notice.Status.IN_USE ? " in use" : " not empty"));
+            }
+            turn.remove(queue, () -> turn.reply(new ServerMethod.DeleteOk(result.messageCount())));
+        });
+    }
+}

@@ -1,0 +1,146 @@
+package io.embeddedcluster.rabbitmq.internal.cluster;
+
+import io.embeddedcluster.internal.config.ConfigDefinition;
+import io.embeddedcluster.internal.config.ConfigDefinitions;
+import io.embeddedcluster.internal.config.ConfigRule;
+import io.embeddedcluster.internal.config.ConfigType;
+import io.embeddedcluster.internal.config.ConfigValues;
+import io.embeddedcluster.internal.host.HeapShare;
+import io.embeddedcluster.rabbitmq.internal.topology.VirtualHost;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * The settings of all nodes, with their names in {@code rabbitmq.conf}. Immutable.
+ *
+ * @spec https://www.rabbitmq.com/docs/configure Configuration
+ */
+public final class RabbitConfig {
+
+    /** The smallest frame size that a client may choose, and the limit until the client has chosen. */
+    public static final int LEAST_FRAME_BYTES = 8_192;
+
+    private static final int MOST_INT16 = 65_535;
+    private static final int MOST_MESSAGE_BYTES = 64 << 20;
+    private static final SortedMap<String, ConfigDefinition> DEFINITIONS = definitions();
+
+    private final ConfigValues values;
+
+    /**
+     * Reads the settings that a test has given.
+     *
+     * @throws IllegalArgumentException if a name is unknown or a value is not allowed
+     */
+    public RabbitConfig(Map<String, String> explicit) {
+        this.values = ConfigValues.of("RabbitMQ", DEFINITIONS, explicit);
+    }
+
+    private static SortedMap<String, ConfigDefinition> definitions() {
+        ConfigDefinitions all = new ConfigDefinitions();
+        all.add("channel_max", ConfigType.INT, "2047", ConfigRule.between(0, MOST_INT16));
+        all.add("cluster_name", ConfigType.STRING, "rabbit-1@localhost", ConfigRule.NONE);
+        all.add("consumer_timeout", ConfigType.INT, "1800000", ConfigRule.atLeast(1));
+        all.add("default_pass", ConfigType.STRING, "guest", ConfigRule.NONE);
+        all.add("default_queue_type", ConfigType.STRING, "classic", ConfigRule.oneOf("classic", "quorum"));
+        all.add("default_user", ConfigType.STRING, "guest", ConfigRule.NONE);
+        all.add("default_vhost", ConfigType.STRING, VirtualHost.ROOT, ConfigRule.NONE);
+        all.add("frame_max", ConfigType.INT, "131072", ConfigRule.between(LEAST_FRAME_BYTES, MOST_MESSAGE_BYTES));
+        all.add("handshake_timeout", ConfigType.INT, "10000", ConfigRule.atLeast(1));
+        all.add("heartbeat", ConfigType.INT, "60", ConfigRule.between(0, MOST_INT16));
+        all.add("max_message_size", ConfigType.INT, "16777216", ConfigRule.between(1, MOST_MESSAGE_BYTES));
+        all.add("net_ticktime", ConfigType.INT, "2", ConfigRule.atLeast(1));
+        all.add(
+                "queue_leader_locator",
+                ConfigType.STRING,
+                "client-local",
+                ConfigRule.oneOf("client-local", "balanced"));
+        all.add("quorum_queue.initial_cluster_size", ConfigType.INT, "3", ConfigRule.atLeast(1));
+        all.add(
+                "vm_memory_high_watermark.absolute",
+                ConfigType.LONG,
+                Integer.toString(HeapShare.limitOfOne(Integer.MAX_VALUE)),
+                ConfigRule.atLeast(0));
+        return all.byName();
+    }
+
+    /** {@return the settings that the test has given} */
+    public SortedMap<String, String> explicit() {
+        return values.explicit();
+    }
+
+    /** {@return the most channels of a connection; 0 for no limit} */
+    public int channelMax() {
+        return values.intValue("channel_max");
+    }
+
+    /** {@return the name of the cluster} */
+    public String clusterName() {
+        return values.stringValue("cluster_name");
+    }
+
+    /** {@return the longest time from a delivery to its acknowledgement} */
+    public long consumerTimeoutMillis() {
+        return values.intValue("consumer_timeout");
+    }
+
+    /** {@return the user that exists from the start} */
+    public String user() {
+        return values.stringValue("default_user");
+    }
+
+    /** {@return the password of the {@link #user}} */
+    public String password() {
+        return values.stringValue("default_pass");
+    }
+
+    /** {@return the virtual host that exists from the start} */
+    public String virtualHost() {
+        return values.stringValue("default_vhost");
+    }
+
+    /** {@return the type of a queue that neither its client nor its virtual host has chosen} */
+    public String defaultQueueType() {
+        return values.stringValue("default_queue_type");
+    }
+
+    /** {@return the size of the largest frame} */
+    public int frameMaxBytes() {
+        return values.intValue("frame_max");
+    }
+
+    /** {@return the longest time from the opening of a socket to the opening of its connection} */
+    public Duration handshakeTimeout() {
+        return Duration.ofMillis(values.intValue("handshake_timeout"));
+    }
+
+    /** {@return the heartbeat timeout that a node proposes} */
+    public int heartbeatSeconds() {
+        return values.intValue("heartbeat");
+    }
+
+    /** {@return the size of the largest body} */
+    public int maxMessageBytes() {
+        return values.intValue("max_message_size");
+    }
+
+    /** {@return after which time of silence a node takes another node as down} */
+    public Duration tickTime() {
+        return Duration.ofSeconds(values.intValue("net_ticktime"));
+    }
+
+    /** {@return how a new queue finds its leader} */
+    public String leaderLocator() {
+        return values.stringValue("queue_leader_locator");
+    }
+
+    /** {@return the number of members of a new quorum queue} */
+    public int quorumSize() {
+        return values.intValue("quorum_queue.initial_cluster_size");
+    }
+
+    /** {@return how much heap the messages of one node may need before it raises its memory alarm} */
+    public long memoryWatermarkBytes() {
+        return values.longValue("vm_memory_high_watermark.absolute");
+    }
+}

@@ -1,0 +1,61 @@
+package io.embeddedcluster.rabbitmq.internal.connection;
+
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.internal.wire.FrameWriter;
+import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
+
+/** What a node sends on one socket. All frames of one turn of the event loop leave together. */
+final class Wire {
+
+    private final Host host;
+    private final Stream stream;
+    private final FrameWriter frames = new FrameWriter();
+    private int frameMaxBytes = RabbitConfig.LEAST_FRAME_BYTES;
+    private boolean hasSent;
+
+    Wire(Host host, Stream stream) {
+        this.host = host;
+        this.stream = stream;
+    }
+
+    Stream stream() {
+        return stream;
+    }
+
+    int frameMaxBytes() {
+        return frameMaxBytes;
+    }
+
+    void limitFrames(int bytes) {
+        frameMaxBytes = bytes;
+    }
+
+    void write(int channel, ServerMethod method) {
+        flushLater();
+        frames.method(channel, method, frameMaxBytes);
+        hasSent = true;
+    }
+
+    /** Sends a heartbeat, unless a method has left since the last call. */
+    void beat() {
+        if (!hasSent) {
+            flushLater();
+            frames.heartbeat();
+        }
+        hasSent = false;
+    }
+
+    private void flushLater() {
+        if (frames.isEmpty()) {
+            host.execute(this::flush);
+        }
+    }
+
+    void flush() {
+        if (!frames.isEmpty()) {
+            stream.send(frames.drain());
+        }
+    }
+}

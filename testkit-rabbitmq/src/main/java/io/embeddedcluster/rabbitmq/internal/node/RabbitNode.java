@@ -1,0 +1,198 @@
+package io.embeddedcluster.rabbitmq.internal.node;
+
+import io.embeddedcluster.internal.engine.live.NodeProgram;
+import io.embeddedcluster.internal.host.DiskException;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.rabbitmq.internal.channel.Broker;
+import io.embeddedcluster.rabbitmq.internal.channel.DirectReplies;
+import io.embeddedcluster.rabbitmq.internal.channel.Login;
+import io.embeddedcluster.rabbitmq.internal.cluster.Alarm;
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeSetup;
+import io.embeddedcluster.rabbitmq.internal.connection.ClientConnection;
+import io.embeddedcluster.rabbitmq.internal.link.QueueLinks;
+import io.embeddedcluster.rabbitmq.internal.replica.HostedQueues;
+import io.embeddedcluster.rabbitmq.internal.topology.Change;
+import io.embeddedcluster.rabbitmq.internal.topology.Topology;
+import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One run of a node. It serves clients only after it has the present topology, so a node without a majority does not start, as in RabbitMQ.
+ * Clients that connect earlier wait.
+ */
+public final class RabbitNode implements NodeProgram {
+
+    /** How long a node that shuts down waits for other nodes to take over. */
+    private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(1);
+
+    private static final Duration HANDOVER_PAUSE = Duration.ofMillis(2);
+
+    private enum State {
+        STARTING,
+        SERVING,
+        ENDING
+    }
+
+    private final NodeParts node;
+    private final Broker broker;
+    private final HostedQueues queues;
+    private final Set<ClientConnection> connections = new LinkedHashSet<>();
+    private State state = State.STARTING;
+
+    /** Makes a node that has not started. */
+    public RabbitNode(Host host, NodeSetup setup) {
+        this.node = NodeParts.of(host, setup);
+        this.broker = new Broker(node, new QueueLinks(node), new DirectReplies(node));
+        this.queues = new HostedQueues(node, broker.links());
+    }
+
+    @Override
+    public void start() {
+        node.watcher().nodeStarted(node.self());
+        node.alarms().listen(() -> connections().forEach(ClientConnection::alarmsChanged));
+        node.host()
+                .network()
+                .listen(stream -> stream.isInternal() ? node.peers().accept(stream) : accept(stream));
+        node.peers().start();
+        try {
+            node.metadata().start(node.raft(), node.peers().all(), this::topologyChanged);
+        } catch (DiskException failure) {
+            throw node.diskHasFailed(String.valueOf(failure.getMessage()));
+        }
+        node.metadata().submit(new Change.NodeStarted(node.self()), this::beginToServe);
+        tick();
+    }
+
+    private StreamHandler accept(Stream stream) {
+        ClientConnection connection = new ClientConnection(broker, stream, connections::remove);
+        connections.add(connection);
+        if (state == State.SERVING) {
+            connection.start();
+        }
+        return connection;
+    }
+
+    private void beginToServe() {
+        if (state == State.STARTING) {
+            state = State.SERVING;
+            queues.start();
+            node.host().journal().record("node-ready", "queues=" + queues.all().size());
+            connections.forEach(ClientConnection::start);
+        }
+    }
+
+    private void topologyChanged() {
+        if (state != State.SERVING) {
+            return;
+        }
+        for (ClientConnection connection :
+                node.topology().takeLossOfAccess() ? connections() : List.<ClientConnection>of()) {
+            connection
+                    .login()
+                    .flatMap(this::reasonToClose)
+                    .ifPresent(reason -> connection.fail(ReplyCode.CONNECTION_FORCED.because(reason), 0));
+        }
+        queues.follow();
+    }
+
+    private Optional<String> reasonToClose(Login login) {
+        if (node.topology().virtualHost(login.virtualHost()).isEmpty()) {
+            return Optional.of("vhost '" + login.virtualHost() + "' is down");
+        }
+        return node.topology().user(login.user()).isEmpty()
+                ? Optional.of("user '" + login.user() + "' is deleted")
+                : Optional.empty();
+    }
+
+    private void tick() {
+        if (node.raft().hasFailed()) {
+            throw node.diskHasFailed("a Raft log cannot be written");
+        }
+        node.metadata().tick();
+        broker.links().tick();
+        queues.tick();
+        checkAlarms();
+        node.host().timers().scheduleLoosely(HostedQueues.TICK, this::tick);
+    }
+
+    /** Raises and clears the alarms of this node: the alarms of faults, and the memory alarm if the messages need too much heap. */
+    public void checkAlarms() {
+        Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
+        alarms.addAll(node.setup().raisedAlarms().get());
+        if (queues.all().stream().mapToLong(queue -> queue.state().heapBytes()).sum()
+                >= node.config().memoryWatermarkBytes()) {
+            alarms.add(Alarm.MEMORY);
+        }
+        node.alarms().set(alarms);
+    }
+
+    @Override
+    public void shutdown(Runnable done) {
+        state = State.ENDING;
+        for (ClientConnection connection : connections()) {
+            connection.fail(
+                    ReplyCode.CONNECTION_FORCED.because("broker forced connection closure with reason 'shutdown'"), 0);
+            connection.close();
+        }
+        long deadlineNanos = node.host().clock().nanos() + HANDOVER_LIMIT.toNanos();
+        await(broker.links()::isIdle, deadlineNanos, () -> {
+            queues.shutdown();
+            node.raft().handOver();
+            await(() -> !node.raft().leadsAny(), deadlineNanos, done);
+        });
+    }
+
+    private void await(BooleanSupplier condition, long deadlineNanos, Runnable next) {
+        node.host().timers().schedule(HANDOVER_PAUSE, () -> {
+            if (condition.getAsBoolean() || node.host().clock().nanos() >= deadlineNanos) {
+                next.run();
+            } else {
+                await(condition, deadlineNanos, next);
+            }
+        });
+    }
+
+    /** {@return whether the node serves clients} */
+    public boolean isServing() {
+        return state == State.SERVING;
+    }
+
+    /** {@return whether the node serves clients, reaches all nodes, and knows the leader of each queue} */
+    public boolean hasRecovered() {
+        return isServing()
+                && node.metadata().hasLeader()
+                && node.peers().all().stream().allMatch(node.peers()::isUp)
+                && node.topology().queues().stream()
+                        .allMatch(queue -> broker.links().leaderOf(queue.id()) != 0)
+                && queues.all().stream().allMatch(queue -> !queue.leads() || queue.isReplicated());
+    }
+
+    /** {@return what the channels of this node share} */
+    public Broker broker() {
+        return broker;
+    }
+
+    /** {@return this node's copy of the topology} */
+    public Topology topology() {
+        return node.topology();
+    }
+
+    /** {@return the queues of which this node is a member} */
+    public HostedQueues queues() {
+        return queues;
+    }
+
+    /** {@return the sockets of all clients} */
+    public List<ClientConnection> connections() {
+        return List.copyOf(connections);
+    }
+}

@@ -1,0 +1,21 @@
+package io.embeddedcluster.rabbitmq.internal.queue;
+
+import io.embeddedcluster.rabbitmq.internal.message.Envelope;
+import io.embeddedcluster.rabbitmq.internal.message.Promises;
+import io.embeddedcluster.rabbitmq.internal.message.Removal;
+
+/** What a {@link QueueState} needs from its node. */
+public interface QueueEffects extends Promises {
+
+    /** The queue has a new message. */
+    void stored(Stored stored);
+
+    /** A message has left the queue. */
+    void removed(Stored stored, Removal reason, long nextDeliveryId);
+
+    /** The queue has given a message up, and does not keep it until other queues have it. */
+    void died(Envelope message, Removal reason);
+
+    /** Runs a step when the persistent messages so far survive a crash. */
+    void whenSafe(Runnable step);
+}

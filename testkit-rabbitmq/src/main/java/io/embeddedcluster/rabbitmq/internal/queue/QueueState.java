@@ -1,0 +1,410 @@
+package io.embeddedcluster.rabbitmq.internal.queue;
+
+import io.embeddedcluster.rabbitmq.internal.message.Delivery;
+import io.embeddedcluster.rabbitmq.internal.message.Envelope;
+import io.embeddedcluster.rabbitmq.internal.message.Promise;
+import io.embeddedcluster.rabbitmq.internal.message.Removal;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
+import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
+import io.embeddedcluster.rabbitmq.internal.wire.Table;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One queue: its messages, its limits, and a session for each node that uses it. {@link Dispatch} has its consumers.
+ *
+ * @spec https://www.rabbitmq.com/docs/ttl Time to live
+ * @spec https://www.rabbitmq.com/docs/maxlength Queue length limit
+ * @spec https://www.rabbitmq.com/docs/4.2/quorum-queues#poison-message-handling Poison message handling
+ */
+public final class QueueState {
+
+    /** A full quorum queue takes messages again when it has fallen to this share of its limit. */
+    private static final double SHARE_TO_RESUME = 0.8;
+
+    /** A message needs about this much heap beside its body. */
+    private static final int OVERHEAD_BYTES = 400;
+
+    final ReadyMessages ready;
+    final Dispatch dispatch;
+    private final QueueDefinition definition;
+    private final QueueEffects effects;
+    private final Map<Integer, Session> sessions = new TreeMap<>();
+    private final Map<Long, Transfer> transfers = new LinkedHashMap<>();
+    private QueueSettings settings;
+    private long nextPosition;
+    private long transferBytes;
+    private long heapBytes;
+    private long nowMillis;
+    private long lastUsedMillis;
+    private boolean isFull;
+    private boolean isDeleted;
+
+    /** Of the present batch. */
+    private List<Long> refusedIds = List.of();
+
+    private boolean needsSync;
+
+    /**
+     * Makes an empty queue.
+     *
+     * @param firstDeliveryId higher than the ids of all earlier runs of this queue
+     */
+    public QueueState(QueueDefinition definition, QueueEffects effects, long firstDeliveryId) {
+        this(
+                definition,
+                effects,
+                firstDeliveryId,
+                definition.isQuorum()
+                        ? new QuorumOrder()
+                        : new ClassicOrder((int)
+                                definition.arguments().whole("x-max-priority").orElse(0)));
+    }
+
+    private QueueState(QueueDefinition definition, QueueEffects effects, long firstDeliveryId, ReadyMessages ready) {
+        this.definition = definition;
+        this.effects = effects;
+        this.ready = ready;
+        this.settings = QueueSettings.of(definition.kind(), definition.arguments());
+        this.dispatch = new Dispatch(this, effects, firstDeliveryId);
+    }
+
+    /** Applies a batch at a time of the leader's wall clock, unless the batch is not the next one of its session. */
+    public void apply(long wallMillis, Batch batch) {
+        nowMillis = wallMillis;
+        lastUsedMillis = lastUsedMillis == 0 ? wallMillis : lastUsedMillis;
+        Session sender = batch.node() == 0 ? new Session(0, 0) : admit(batch);
+        if (sender == null) {
+            return;
+        }
+        refusedIds = new ArrayList<>();
+        needsSync = false;
+        for (QueueCommand command : batch.commands()) {
+            if (!isDeleted) {
+                command.apply(this, sender);
+                dispatch.serve();
+                keepLimits();
+            } else if (command instanceof QueueCommand.Call call) {
+                sender.tell(Notice.Result.of(call.callId(), Notice.Status.GONE));
+            }
+        }
+        Notice done = new Notice.Done(batch.number(), refusedIds);
+        if (needsSync) {
+            effects.whenSafe(() -> sender.tell(done));
+        } else {
+            sender.tell(done);
+        }
+    }
+
+    private @Nullable Session admit(Batch batch) {
+        Session session = sessions.get(batch.node());
+        if (batch.number() == 1 && (session == null || session.id() < batch.sessionId())) {
+            if (session != null) {
+                mark(new QueueCommand.MarkNode(session.node(), session.id(), QueueCommand.Reach.GONE));
+            }
+            session = new Session(batch.node(), batch.sessionId());
+            sessions.put(batch.node(), session);
+        }
+        if (session == null || session.id() != batch.sessionId() || session.hasEnded()) {
+            return null;
+        }
+        if (batch.number() != session.lastBatchNumber + 1) {
+            return batch.number() <= session.lastBatchNumber && !effects.keeps(Promise.STORE_ONCE) ? session : null;
+        }
+        session.lastBatchNumber++;
+        session.forget(batch.seenCount());
+        return session;
+    }
+
+    void enqueue(QueueCommand.Enqueue command) {
+        Envelope message = command.message();
+        if (refuses(message)) {
+            refusedIds.add(message.id());
+            if (settings.deadLettersRefused()) {
+                effects.died(message, Removal.MAXLEN);
+            }
+            return;
+        }
+        Stored stored = new Stored(
+                message,
+                nextPosition,
+                QueueSettings.after(nowMillis, Math.min(settings.ttlMillis(), message.ttlMillis())),
+                0);
+        if (ready.count() == 0 || effects.keeps(Promise.OLDEST_FIRST)) {
+            ready.add(stored);
+        } else {
+            ready.addFirst(stored);
+        }
+        count(stored);
+        needsSync |= command.needsConfirm() && message.isPersistent();
+        effects.stored(stored);
+    }
+
+    private void count(Stored stored) {
+        nextPosition = Math.max(nextPosition, stored.position() + 1);
+        heapBytes += stored.message().bodyBytes() + OVERHEAD_BYTES;
+    }
+
+    /** A quorum queue refuses messages only after it has gone beyond its limit. */
+    private boolean refuses(Envelope message) {
+        return settings.refusesWhenFull()
+                && (definition.isQuorum()
+                        ? isFull
+                        : settings.isExceededBy(ready.count() + 1L, ready.bodyBytes() + message.bodyBytes()));
+    }
+
+    /** Adds a message that a classic queue has read from its disk. */
+    public void recover(Stored stored) {
+        if (stored.returnCount() > 0) {
+            ready.giveBack(stored);
+        } else {
+            ready.add(stored);
+        }
+        count(stored);
+    }
+
+    /** {@return whether a message is ready} A message whose time ends at this moment can still go to a consumer that waits. */
+    boolean hasNext() {
+        expireBefore(nowMillis);
+        return ready.count() > 0;
+    }
+
+    /** A message expires only at the head of the queue. */
+    private void expireBefore(long millis) {
+        for (Stored next = ready.next(); next != null && next.expiresAtMillis() < millis; next = ready.next()) {
+            remove(ready.take(), Removal.EXPIRED);
+        }
+    }
+
+    private void keepLimits() {
+        expireBefore(nowMillis + 1);
+        while (!settings.refusesWhenFull() && settings.isExceededBy(ready.count(), ready.bodyBytes())) {
+            remove(ready.take(), Removal.MAXLEN);
+        }
+        long count = (long) ready.count() + transfers.size();
+        long bytes = ready.bodyBytes() + transferBytes;
+        isFull = settings.isExceededBy(count, bytes)
+                || (isFull
+                        && (count > SHARE_TO_RESUME * settings.maxCount()
+                                || bytes > SHARE_TO_RESUME * settings.maxBytes()));
+    }
+
+    /** A quorum queue without a delivery limit puts a message at its tail if the consumer has asked to requeue it. */
+    void requeue(Stored stored, boolean isAsked) {
+        Stored returned = stored.returned();
+        if (returned.returnCount() > settings.deliveryLimit()) {
+            remove(returned, Removal.DELIVERY_LIMIT);
+        } else if (isAsked && definition.isQuorum() && settings.deliveryLimit() == Long.MAX_VALUE) {
+            ready.add(new Stored(stored.message(), nextPosition++, stored.expiresAtMillis(), returned.returnCount()));
+        } else {
+            ready.giveBack(returned);
+        }
+    }
+
+    /** Gives up a message that is neither ready nor held any more. */
+    void remove(Stored stored, Removal reason) {
+        if (reason.isDeath() && settings.isAtLeastOnce()) {
+            transfers.put(stored.position(), new Transfer(stored, reason));
+            transferBytes += stored.message().bodyBytes();
+            return;
+        }
+        forget(stored, reason);
+        if (reason.isDeath()) {
+            effects.died(stored.message(), reason);
+        }
+    }
+
+    private void forget(Stored stored, Removal reason) {
+        heapBytes -= stored.message().bodyBytes() + OVERHEAD_BYTES;
+        effects.removed(stored, reason, dispatch.nextDeliveryId());
+    }
+
+    void transferred(long position) {
+        Transfer transfer = transfers.remove(position);
+        if (transfer != null) {
+            transferBytes -= transfer.stored().message().bodyBytes();
+            forget(transfer.stored(), transfer.reason());
+        }
+    }
+
+    int purge() {
+        int count = ready.count() + transfers.size();
+        while (ready.count() > 0) {
+            remove(ready.take(), Removal.PURGED);
+        }
+        List.copyOf(transfers.keySet()).forEach(this::transferred);
+        return count;
+    }
+
+    Notice.Result delete(QueueCommand.Delete call) {
+        if (call.ifEmpty() && ready.count() > 0) {
+            return Notice.Result.of(call.callId(), Notice.Status.NOT_EMPTY);
+        }
+        if (call.ifUnused() && !dispatch.subscribers.all().isEmpty()) {
+            return Notice.Result.of(call.callId(), Notice.Status.IN_USE);
+        }
+        isDeleted = true;
+        return new Notice.Result(call.callId(), Notice.Status.OK, purge(), 0, Optional.empty());
+    }
+
+    /** A get and a declaration count as a use of the queue. */
+    Notice.Result counts(long callId, Optional<Delivery> delivery) {
+        lastUsedMillis = nowMillis;
+        expireBefore(nowMillis + 1);
+        return new Notice.Result(callId, Notice.Status.OK, ready.count(), dispatch.consumerCount(), delivery);
+    }
+
+    void lastConsumerHasGone() {
+        lastUsedMillis = nowMillis;
+        isDeleted |= definition.isAutoDelete();
+    }
+
+    void endIfUnused() {
+        isDeleted |= nowMillis >= unusedAtMillis();
+    }
+
+    private long unusedAtMillis() {
+        return dispatch.subscribers.all().isEmpty()
+                ? QueueSettings.after(lastUsedMillis, settings.unusedMillis())
+                : Long.MAX_VALUE;
+    }
+
+    /** A queue that no longer promises to deliver its dead letters drops the dead letters that it keeps. */
+    void configure(Table arguments) {
+        settings = QueueSettings.of(definition.kind(), arguments);
+        lastUsedMillis = nowMillis;
+        if (!settings.isAtLeastOnce()) {
+            List.copyOf(transfers.keySet()).forEach(this::transferred);
+        }
+    }
+
+    void mark(QueueCommand.MarkNode mark) {
+        Session session = sessions.get(mark.node());
+        if (session == null || session.id() != mark.sessionId() || session.hasEnded()) {
+            return;
+        }
+        session.isSuspected = mark.reach() != QueueCommand.Reach.UP;
+        if (session.isSuspected) {
+            dispatch.takeBack(message -> message.node() == mark.node(), Promise.REQUEUE_AFTER_NODE);
+        }
+        if (mark.reach() == QueueCommand.Reach.GONE) {
+            dispatch.unsubscribe(subscriber -> subscriber.node == mark.node());
+            session.end();
+        }
+    }
+
+    Session session(int node) {
+        return Objects.requireNonNull(sessions.get(node));
+    }
+
+    /** {@return the latest session of each node} */
+    public Collection<Session> sessions() {
+        return sessions.values();
+    }
+
+    /** {@return the queue as a client has declared it} */
+    public QueueDefinition definition() {
+        return definition;
+    }
+
+    /** {@return the present limits} */
+    public QueueSettings settings() {
+        return settings;
+    }
+
+    /** {@return whether a client has deleted the queue, or whether the queue has deleted itself} */
+    public boolean isDeleted() {
+        return isDeleted;
+    }
+
+    /** {@return when the queue needs a {@link QueueCommand.Tick}, on the wall clock; {@link Long#MAX_VALUE} for never} */
+    public long deadlineMillis() {
+        Stored next = ready.next();
+        return isDeleted
+                ? Long.MAX_VALUE
+                : Math.min(unusedAtMillis(), next == null ? Long.MAX_VALUE : next.expiresAtMillis());
+    }
+
+    /** {@return the dead letters that the queue still keeps, oldest first} */
+    public Collection<Transfer> transfers() {
+        return transfers.values();
+    }
+
+    /** {@return about how much heap the messages need} */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** {@return how many messages wait for a consumer} */
+    public int readyCount() {
+        return ready.count();
+    }
+
+    /** {@return how many messages wait for an acknowledgement} */
+    public int heldCount() {
+        return dispatch.held().size();
+    }
+
+    /** {@return the ids of the messages that wait for an acknowledgement} */
+    public Set<Long> heldMessageIds() {
+        return dispatch.held().stream()
+                .map(each -> each.stored().message().id())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** {@return how many consumers the queue has on nodes that answer} */
+    public int consumerCount() {
+        return dispatch.consumerCount();
+    }
+
+    /** {@return all messages: first the unacknowledged messages, and then the ready messages in the order in which consumers would get them} */
+    public List<Stored> messages() {
+        List<Stored> all =
+                new ArrayList<>(dispatch.held().stream().map(Held::stored).toList());
+        all.addAll(ready.all());
+        return all;
+    }
+
+    /** Writes the whole state of a quorum queue. */
+    public void write(FieldWriter out) {
+        ((QuorumOrder) ready).write(out);
+        dispatch.write(out);
+        out.list(sessions.values(), Session::write)
+                .list(transfers.values(), Transfer::write)
+                .table(settings.arguments());
+        out.int64(nextPosition)
+                .int64(transferBytes)
+                .int64(heapBytes)
+                .int64(lastUsedMillis)
+                .flag(isFull)
+                .flag(isDeleted);
+    }
+
+    /** Reads what {@link #write} has written. */
+    public static QueueState read(QueueDefinition definition, QueueEffects effects, FieldReader in) {
+        QueueState queue = new QueueState(definition, effects, 0, QuorumOrder.read(in));
+        queue.dispatch.read(in);
+        in.list(Session::read).forEach(session -> queue.sessions.put(session.node(), session));
+        in.list(Transfer::read)
+                .forEach(transfer -> queue.transfers.put(transfer.stored().position(), transfer));
+        queue.settings = QueueSettings.of(definition.kind(), in.table());
+        queue.nextPosition = in.int64();
+        queue.transferBytes = in.int64();
+        queue.heapBytes = in.int64();
+        queue.lastUsedMillis = in.int64();
+        queue.isFull = in.flag();
+        queue.isDeleted = in.flag();
+        return queue;
+    }
+}

@@ -1,0 +1,177 @@
+package io.embeddedcluster.rabbitmq.internal.replica;
+
+import io.embeddedcluster.internal.host.DiskException;
+import io.embeddedcluster.internal.host.DiskFile;
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
+import io.embeddedcluster.rabbitmq.internal.queue.Stored;
+import io.embeddedcluster.rabbitmq.internal.wire.ByteQueue;
+import io.embeddedcluster.rabbitmq.internal.wire.Checksummed;
+import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
+import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The persistent messages of one classic queue on the disk. As in RabbitMQ, a change waits in memory for a moment unless a confirm needs it. So a
+ * crash loses the last unconfirmed messages, and brings back the last acknowledged messages.
+ *
+ * <pre>{@code
+ * file = piece*;  piece = length checksum record*;  record = 'm' message | 'r' position | 'c'
+ * }</pre>
+ *
+ * The last record is {@code 'c'} after a shutdown. Otherwise the queue does not know which messages it has delivered, and marks them all.
+ */
+final class QueueFile {
+
+    static final String FOLDER = "queues/";
+
+    private static final Duration WRITE_DELAY = Duration.ofMillis(200);
+    private static final long LEAST_GARBAGE_BYTES = 8 << 20;
+    private static final int RECORD_OVERHEAD_BYTES = 100;
+    private static final int MESSAGES_OF_A_PIECE = 1_000;
+
+    private final NodeParts node;
+    private final String name;
+    private final Supplier<List<Stored>> messages;
+    private final List<Consumer<FieldWriter>> unwritten = new ArrayList<>();
+    private long garbageBytes;
+    private boolean isFlushDue;
+    private boolean isClosed;
+
+    /** @param messages all messages that the file must have at present */
+    QueueFile(NodeParts node, long queueId, Supplier<List<Stored>> messages) {
+        this.node = node;
+        this.name = FOLDER + queueId;
+        this.messages = messages;
+    }
+
+    private DiskFile file() {
+        return node.host().disk().open(name);
+    }
+
+    /** Passes on the messages of an earlier run, oldest first. */
+    void recover(Consumer<Stored> found) {
+        if (node.host().disk().exists(name)) {
+            onDisk(() -> {
+                Map<Long, Stored> byPosition = new TreeMap<>();
+                boolean wasClosed = read(byPosition);
+                byPosition.values().forEach(stored -> found.accept(wasClosed ? stored : stored.returned()));
+                rewrite(messages.get());
+                syncWritten(() -> {});
+            });
+        }
+    }
+
+    /** A power loss can tear the last piece. No confirm has depended on this piece. */
+    private boolean read(Map<Long, Stored> byPosition) {
+        ByteQueue bytes = new ByteQueue();
+        Arrays.stream(file().readParts(0, Math.toIntExact(file().length()))).forEach(bytes::add);
+        char kind = 0;
+        while (bytes.sizeBytes() >= Checksummed.HEAD_BYTES) {
+            ByteBuffer head = bytes.take(Checksummed.HEAD_BYTES);
+            ByteBuffer piece = bytes.take((int) Math.min(bytes.sizeBytes(), Checksummed.sizeBytes(head)));
+            if (!Checksummed.isIntact(head, piece)) {
+                return false;
+            }
+            for (FieldReader in = new FieldReader(piece); in.hasMore(); ) {
+                kind = (char) in.octet();
+                if (kind == 'm') {
+                    Stored stored = Stored.read(in);
+                    byPosition.put(stored.position(), stored);
+                } else if (kind == 'r') {
+                    byPosition.remove(in.int64());
+                }
+            }
+        }
+        return kind == 'c';
+    }
+
+    void add(Stored stored) {
+        later(out -> stored.write(out.octet('m')));
+    }
+
+    void remove(Stored stored) {
+        long position = stored.position();
+        garbageBytes += stored.message().bodyBytes() + RECORD_OVERHEAD_BYTES;
+        later(out -> out.octet('r').int64(position));
+    }
+
+    private void later(Consumer<FieldWriter> record) {
+        unwritten.add(record);
+        if (!isFlushDue) {
+            isFlushDue = true;
+            node.host().timers().scheduleLoosely(WRITE_DELAY, () -> {
+                isFlushDue = false;
+                sync(() -> {});
+            });
+        }
+    }
+
+    /** Runs a step when all changes so far are durable. */
+    void sync(Runnable step) {
+        if (!isClosed) {
+            onDisk(() -> {
+                if (garbageBytes > Math.max(LEAST_GARBAGE_BYTES, file().length() / 2)) {
+                    rewrite(messages.get());
+                } else if (!unwritten.isEmpty()) {
+                    file().append(Checksummed.of(out -> unwritten.forEach(record -> record.accept(out))));
+                    unwritten.clear();
+                }
+                syncWritten(step);
+            });
+        }
+    }
+
+    private void syncWritten(Runnable step) {
+        file().sync(failure -> {
+            if (failure != null) {
+                throw node.diskHasFailed(String.valueOf(failure.getMessage()));
+            }
+            step.run();
+        });
+    }
+
+    private void rewrite(List<Stored> all) {
+        FieldWriter pieces = new FieldWriter();
+        for (int from = 0; from < all.size(); from += MESSAGES_OF_A_PIECE) {
+            List<Stored> some = all.subList(from, Math.min(all.size(), from + MESSAGES_OF_A_PIECE));
+            pieces.raw(Checksummed.of(out -> some.forEach(stored -> stored.write(out.octet('m')))));
+        }
+        file().replace(pieces.toBuffer());
+        unwritten.clear();
+        garbageBytes = 0;
+    }
+
+    /** Writes which messages a consumer has had, and that the file is complete. */
+    void close(Set<Long> heldMessageIds) {
+        isClosed = true;
+        onDisk(() -> {
+            rewrite(messages.get().stream()
+                    .map(stored -> heldMessageIds.contains(stored.message().id()) ? stored.returned() : stored)
+                    .toList());
+            file().append(Checksummed.of(out -> out.octet('c')));
+            syncWritten(() -> {});
+        });
+    }
+
+    void delete() {
+        isClosed = true;
+        node.host().disk().delete(name);
+    }
+
+    private void onDisk(Runnable work) {
+        try {
+            work.run();
+        } catch (DiskException failure) {
+            throw node.diskHasFailed(String.valueOf(failure.getMessage()));
+        }
+    }
+}

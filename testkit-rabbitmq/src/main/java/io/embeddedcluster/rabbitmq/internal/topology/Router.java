@@ -1,0 +1,139 @@
+package io.embeddedcluster.rabbitmq.internal.topology;
+
+import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
+import io.embeddedcluster.rabbitmq.internal.wire.Table;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the queues of one message. A queue gets one copy, however many bindings lead to it.
+ *
+ * @spec https://www.rabbitmq.com/docs/exchanges Exchanges
+ */
+public final class Router {
+
+    /** The argument of a binding that says whether all headers must match. */
+    public static final String MATCH = "x-match";
+
+    private final VirtualHost host;
+    private final List<String> keys;
+    private final Table headers;
+    private final Map<String, QueueDefinition> queues = new LinkedHashMap<>();
+    private final Set<String> seenExchanges = new LinkedHashSet<>();
+    private final Deque<Exchange> waiting = new ArrayDeque<>(2);
+
+    private Router(VirtualHost host, List<String> keys, Table headers) {
+        this.host = host;
+        this.keys = keys;
+        this.headers = headers;
+    }
+
+    /**
+     * Returns the queues of a message.
+     *
+     * @param keys the routing key, and the keys of the headers {@code CC} and {@code BCC}
+     */
+    public static List<QueueDefinition> route(VirtualHost host, String exchange, List<String> keys, Table headers) {
+        Router router = new Router(host, keys, headers);
+        router.reachExchange(exchange);
+        while (!router.waiting.isEmpty()) {
+            router.leave(router.waiting.removeFirst());
+        }
+        return List.copyOf(router.queues.values());
+    }
+
+    private void reachExchange(String name) {
+        if (name.isEmpty()) {
+            keys.forEach(this::reachQueue);
+        } else if (seenExchanges.add(name)) {
+            host.exchange(name).ifPresent(waiting::add);
+        }
+    }
+
+    private void reachQueue(String name) {
+        host.queue(name).ifPresent(queue -> queues.put(name, queue));
+    }
+
+    private void leave(Exchange exchange) {
+        List<Binding> matching = matching(exchange);
+        for (Binding binding : matching) {
+            if (binding.destination().isQueue()) {
+                reachQueue(binding.destination().name());
+            } else {
+                reachExchange(binding.destination().name());
+            }
+        }
+        if (matching.isEmpty()) {
+            exchange.arguments()
+                    .text(Exchange.ALTERNATE)
+                    .or(() -> host.policyOf(exchange)
+                            .flatMap(policy -> policy.definition().text(Exchange.ALTERNATE)))
+                    .ifPresent(this::reachExchange);
+        }
+    }
+
+    private List<Binding> matching(Exchange exchange) {
+        Map<String, Set<Binding>> byKey = host.bindingsOf(exchange.name().name());
+        List<Binding> matching = new ArrayList<>();
+        switch (exchange.type()) {
+            case DIRECT -> keys.forEach(key -> matching.addAll(byKey.getOrDefault(key, Set.of())));
+            case FANOUT -> byKey.values().forEach(matching::addAll);
+            case TOPIC ->
+                byKey.forEach((pattern, bindings) -> {
+                    if (keys.stream().anyMatch(key -> matchesTopic(words(pattern), words(key)))) {
+                        matching.addAll(bindings);
+                    }
+                });
+            case HEADERS ->
+                byKey.values().stream()
+                        .flatMap(Set::stream)
+                        .filter(binding -> matchesHeaders(binding.arguments()))
+                        .forEach(matching::add);
+        }
+        return matching;
+    }
+
+    private static String[] words(String key) {
+        return key.isEmpty() ? new String[0] : key.split("\\.", -1);
+    }
+
+    /** {@code *} stands for one word, and {@code #} for any number of words. */
+    private static boolean matchesTopic(String[] pattern, String[] words) {
+        // Whether the parts of the pattern so far match this many words.
+        boolean[] matches = new boolean[words.length + 1];
+        matches[0] = true;
+        for (String part : pattern) {
+            if (part.equals("#")) {
+                for (int count = 1; count <= words.length; count++) {
+                    matches[count] |= matches[count - 1];
+                }
+            } else {
+                for (int count = words.length; count > 0; count--) {
+                    matches[count] = matches[count - 1] && (part.equals("*") || part.equals(words[count - 1]));
+                }
+                matches[0] = false;
+            }
+        }
+        return matches[words.length];
+    }
+
+    private boolean matchesHeaders(Table arguments) {
+        String mode = arguments.text(MATCH).orElse("all");
+        List<Boolean> results = arguments.fields().entrySet().stream()
+                .filter(field -> mode.endsWith("-with-x")
+                        ? !field.getKey().equals(MATCH)
+                        : !field.getKey().startsWith("x-"))
+                .map(field -> headers.get(field.getKey())
+                        .filter(value -> field.getValue() instanceof FieldValue.None
+                                || field.getValue().isEquivalentTo(value))
+                        .isPresent())
+                .toList();
+        return mode.startsWith("all") ? !results.contains(false) : results.contains(true);
+    }
+}

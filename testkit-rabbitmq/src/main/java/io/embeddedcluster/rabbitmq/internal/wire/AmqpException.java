@@ -1,0 +1,41 @@
+package io.embeddedcluster.rabbitmq.internal.wire;
+
+import java.util.Arrays;
+
+/** An error that closes a channel or a connection. AMQP calls this an exception, and it ends the method that has caused it. */
+public final class AmqpException extends RuntimeException {
+
+    /** The length of the longest short string. */
+    public static final int MOST_TEXT_BYTES = 255;
+
+    private static final long serialVersionUID = 1L;
+    private static final String ELLIPSIS = "...";
+
+    private final ReplyCode code;
+    private final String detail;
+
+    AmqpException(ReplyCode code, String detail) {
+        super(code + " - " + detail, null, false, false);
+        this.code = code;
+        this.detail = detail;
+    }
+
+    /** {@return the code} */
+    public ReplyCode code() {
+        return code;
+    }
+
+    /** {@return the text without the name of the code} */
+    public String detail() {
+        return detail;
+    }
+
+    /** {@return the text on the wire, which RabbitMQ cuts to a short string} */
+    public String text() {
+        String text = code + " - " + detail;
+        byte[] bytes = Text.bytes(text);
+        return bytes.length <= MOST_TEXT_BYTES
+                ? text
+                : Text.of(Arrays.copyOf(bytes, MOST_TEXT_BYTES - ELLIPSIS.length())) + ELLIPSIS;
+    }
+}

@@ -1,0 +1,10 @@
+package io.embeddedcluster.rabbitmq.internal.wire;
+
+import java.nio.ByteBuffer;
+
+/**
+ * What follows a method that carries a message. No code modifies the buffers or their positions.
+ *
+ * @param properties as {@link MessageProperties#read} reads them
+ */
+public record Content(ByteBuffer properties, ByteBuffer body) {}
