@@ -168,16 +168,11 @@ public abstract class SystemContract<C extends RunningCluster> {
             Effects<String> accepted = world.effects("accepted");
             AtomicInteger numbers = new AtomicInteger();
             Optional<Throwable> found = Optional.empty();
-            // Few kinds of faults can show this bug, so the later storms have only one such kind. Equal faults lose the
-            // same requests, counted from their
-            // beginning, so each storm needs longer faults than the storm before.
+            // Few kinds of faults can show this bug, so the later storms have only one such kind.
             for (int seed = 1; seed <= MOST_STORMS && (seed <= MIXED_STORMS || found.isEmpty()); seed++) {
                 FaultKind[] kinds = seed <= MIXED_STORMS ? new FaultKind[0] : new FaultKind[] {FaultKind.LOSE_ANSWERS};
-                try (Fault storm = world.faults()
-                        .schedule(seed)
-                        .with(kinds)
-                        .every(SHORT.multipliedBy(seed <= MIXED_STORMS ? 1 : seed))
-                        .start()) {
+                try (Fault storm =
+                        world.faults().schedule(seed).with(kinds).every(SHORT).start()) {
                     world.await().atMost(Duration.ofMinutes(2)).until("the storm is over", () -> {
                         String value = Integer.toString(numbers.incrementAndGet());
                         if (client.append("careful-" + value)) {

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 public class ChaosTarget {
 
     /** The share of the answers that {@link FaultKind#LOSE_ANSWERS} loses. */
-    protected static final double SHARE_OF_ANSWERS = 0.3;
+    private static final double SHARE_OF_ANSWERS = 0.3;
 
     final Engine engine;
     final ActiveFaults active;
@@ -126,10 +126,15 @@ public class ChaosTarget {
                 .findFirst();
     }
 
+    /** {@return the requests to a node whose answers {@link FaultKind#LOSE_ANSWERS} can lose} */
+    protected RequestChoice requestsToLose(ClusterNode node) {
+        return RequestChoice.any(engine, active, node.name());
+    }
+
     /** Makes a node serve some requests of clients, and reset the connection instead of the answer. */
-    protected Fault loseAnswers(ClusterNode node) {
-        return RequestChoice.any(engine, active, node.name())
-                .firing(firing -> firing.withProbability(SHARE_OF_ANSWERS))
+    final Fault loseAnswers(ClusterNode node, String stream) {
+        return requestsToLose(node)
+                .firing(firing -> firing.withProbability(SHARE_OF_ANSWERS).drawingFrom(stream))
                 .disturb("serve and reset", RequestVerdict.PASS, new Verdict.Reset(), false, () -> {});
     }
 

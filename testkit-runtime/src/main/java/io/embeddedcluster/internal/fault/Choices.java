@@ -23,8 +23,15 @@ final class Choices {
      * The choices for one fault, whether or not the fault needs a node and an amount.
      *
      * @param random for the further choices of the target
+     * @param stream names the random numbers that the fault draws while it lasts; each fault of each seed has its own name
      */
-    record Choice(ChaosTarget target, ScheduledKind kind, ClusterNode node, int amount, RandomGenerator random) {}
+    record Choice(
+            ChaosTarget target,
+            ScheduledKind kind,
+            ClusterNode node,
+            int amount,
+            RandomGenerator random,
+            String stream) {}
 
     private final Supplier<List<ChaosTarget>> targets;
     private final long seed;
@@ -51,7 +58,8 @@ final class Choices {
         if (isInOrder && chosenCount == kinds.size()) {
             return Optional.empty();
         }
-        List<ScheduledKind> wanted = isInOrder ? List.of(kinds.get(chosenCount++)) : kinds;
+        List<ScheduledKind> wanted = isInOrder ? List.of(kinds.get(chosenCount)) : kinds;
+        chosenCount++;
         List<ChaosTarget> all = targets.get();
         ChaosTarget target = ChaosTarget.anyOf(
                 all.stream()
@@ -69,6 +77,11 @@ final class Choices {
                                 .toList(),
                         random);
         return Optional.of(new Choice(
-                target, kind, ChaosTarget.anyOf(target.candidates(), random), random.nextInt(2, MAX_AMOUNT), random));
+                target,
+                kind,
+                ChaosTarget.anyOf(target.candidates(), random),
+                random.nextInt(2, MAX_AMOUNT),
+                random,
+                " fault " + chosenCount + " of schedule " + seed));
     }
 }

@@ -34,6 +34,10 @@ public record DiskInjector(Engine engine, ActiveFaults active, String node, Reco
         return new DiskInjector(engine, active, node, recordFiles, firing.withProbability(probability));
     }
 
+    DiskFaults drawingFrom(String stream) {
+        return new DiskInjector(engine, active, node, recordFiles, firing.drawingFrom(stream));
+    }
+
     @Override
     public Fault full() {
         return happen("disk of " + node + " is full", Kind.FULL, Duration.ZERO);

@@ -53,9 +53,12 @@ final class Injection {
                 yield null;
             }
             case REFUSE -> faults.clients().refusedBy(node)::close;
-            case LOSE_ANSWERS -> target.loseAnswers(node)::close;
+            case LOSE_ANSWERS -> target.loseAnswers(node, choice.stream())::close;
             case CRASH_AT_WRITE -> {
-                Fault crash = faults.disk(node).once().crashAtWrite();
+                Fault crash = ((DiskInjector) faults.disk(node))
+                        .drawingFrom(choice.stream())
+                        .once()
+                        .crashAtWrite();
                 yield () -> {
                     crash.close();
                     start(node);

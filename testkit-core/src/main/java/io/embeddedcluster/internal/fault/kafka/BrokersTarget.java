@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.fault.KafkaRequest;
@@ -13,6 +12,7 @@ import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.RequestChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,11 +89,8 @@ final class BrokersTarget extends KafkaTarget {
     }
 
     @Override
-    protected Fault loseAnswers(ClusterNode node) {
-        return requests.on(node)
-                .request(KafkaRequest.PRODUCE)
-                .withProbability(SHARE_OF_ANSWERS)
-                .serveAndReset();
+    protected RequestChoice requestsToLose(ClusterNode node) {
+        return ((KafkaRequests) requests.on(node).request(KafkaRequest.PRODUCE)).choice();
     }
 
     /**

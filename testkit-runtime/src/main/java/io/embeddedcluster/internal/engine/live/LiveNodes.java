@@ -220,7 +220,7 @@ public final class LiveNodes implements AutoCloseable {
         }
     }
 
-    /** Returns the random numbers of the fault with this description. No other fault uses them. */
+    /** Returns the random numbers of the faults with this description. They do not depend on the faults of earlier tests. */
     RandomGenerator faultRandom(String description) {
         return new RandomStreams(seed).child("faults").stream(description);
     }

@@ -18,14 +18,14 @@ final class MachineDisks implements Disks {
     @Override
     public Disturbance disturb(String node, String description, DiskFault fault) {
         NodeSlot<?> slot = live.slot(node);
-        Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description));
+        Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description + fault.firing().stream()));
         Effect effect = effect(fault.kind(), slot.diskPolicy().failedSyncEndsNode());
         DiskRule rule = new DiskRule(
                 effect,
                 fault.files(),
                 fault.time(),
                 effect.endsRun() ? () -> trigger.fires() && end(slot, description) : trigger::fires,
-                live.faultRandom("parts: " + description));
+                live.faultRandom("parts: " + description + fault.firing().stream()));
         Runnable removal = slot.disk().install(rule);
         return Disturbance.of(trigger::firedCount, () -> {
             removal.run();

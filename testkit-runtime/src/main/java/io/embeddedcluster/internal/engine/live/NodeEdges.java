@@ -78,7 +78,7 @@ final class NodeEdges implements Edges {
             RequestFault fault,
             Installation installation,
             BiConsumer<NodeSlot<?>, EdgeRequest> fired) {
-        Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description));
+        Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description + fault.firing().stream()));
         List<Runnable> removals = new ArrayList<>();
         for (NodeSlot<?> slot : live.slots()) {
             if (nodes.contains(slot.name().value())) {

@@ -19,7 +19,7 @@ final class NodeProcesses implements Processes {
     /** Ends the node inside the call that writes the journal entry. */
     @Override
     public Disturbance crash(Set<String> nodes, String description, CrashFault fault) {
-        Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description));
+        Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description + fault.firing().stream()));
         Runnable removal = live.journal().watchNodes(event -> {
             if (nodes.contains(event.node()) && fault.moment().test(event) && trigger.fires()) {
                 live.journal().record(event.node(), "fault-fired", description);
