@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +112,30 @@ class ExploreSwitchTest {
         @EmbeddedRedis(cluster = false)
         void fails() {
             throw new AssertionError("always fails");
+        }
+    }
+
+    @Test
+    void runWhoseCleanupFailsAfterAFaultHasNotPassed() throws IOException {
+        EngineExecutionResults results = run(CleanupTestCase.class, ON, BRIEFLY);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(Explorations.file(results).toString()).contains("the cleanup sees a wrong count");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class CleanupTestCase {
+
+        @Test
+        void counts(RedisCluster redis) {
+            retrying(redis, client -> client.incr("count"));
+        }
+
+        @AfterEach
+        void cleanUp(RedisClient client) {
+            if (!"1".equals(client.get("count"))) {
+                throw new IllegalStateException("the cleanup sees a wrong count");
+            }
         }
     }
 

@@ -96,6 +96,15 @@ abstract class ClusterLifecycle extends FailureReports
         return super.interceptTestFactoryMethod(factory, which, context);
     }
 
+    @Override
+    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        Optional<NestedRun> nested = NestedRun.of(context);
+        if (nested.isPresent()) {
+            throw nested.get().afterFailedCleanup(failure);
+        }
+        super.handleAfterEachMethodExecutionException(context, failure);
+    }
+
     /** Removes the faults before JUnit's store closes the clients of the test. Otherwise a client could wait because of a fault. */
     @Override
     public void afterEach(ExtensionContext context) {

@@ -23,7 +23,12 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
         }
     }
 
-    static Throwable forJunit(Throwable failure) {
+    /** {@return the exception with which a run must end after an {@code @AfterEach} method has failed} */
+    static Throwable afterFailedCleanup(Run run, Throwable failure) {
+        return forJunit(run.afterFailedCleanup(failure));
+    }
+
+    private static Throwable forJunit(Throwable failure) {
         return failure instanceof Dismissal ? new TestAbortedException(failure.getMessage()) : failure;
     }
 

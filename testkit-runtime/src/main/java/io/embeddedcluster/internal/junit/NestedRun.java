@@ -80,6 +80,11 @@ final class NestedRun {
         }
     }
 
+    /** {@return the exception with which this run must end after an {@code @AfterEach} method has failed} */
+    Throwable afterFailedCleanup(Throwable failure) {
+        return JunitTrial.afterFailedCleanup(run, failure);
+    }
+
     /** {@return the report of the bug that this run has confirmed} */
     Optional<AssertionError> find() {
         return ofRun.filter(failure -> run.hasFaults() && !(failure instanceof TestAbortedException))

@@ -58,7 +58,7 @@ final class RunInvocation
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw JunitTrial.forJunit(run.afterFailedCleanup(failure));
+        throw JunitTrial.afterFailedCleanup(run, failure);
     }
 
     @Override
