@@ -50,13 +50,13 @@ public final class InstanceProcess implements AutoCloseable {
     private static String addEffect(String line, Function<String, Effects<String>> lists) {
         String[] words = line.split("\\s+", 3);
         if (words.length < 3 || !words[0].equals("effect")) {
-            return "error " + line + " (expected: effect <list> <name>)";
+            return Lines.error(line + " (expected: " + LinePort.EFFECT_USAGE + ")");
         }
         try {
             lists.apply(words[1]).add(words[2]);
             return "ok";
         } catch (IllegalArgumentException | IllegalStateException refusal) {
-            return "error " + String.valueOf(refusal.getMessage()).replaceAll("\\s+", " ");
+            return Lines.error(String.valueOf(refusal.getMessage()));
         }
     }
 

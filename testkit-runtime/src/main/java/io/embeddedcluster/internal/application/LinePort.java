@@ -20,6 +20,9 @@ public final class LinePort implements AutoCloseable {
     /** The key under which a process gets the address at which it reports its effects. */
     public static final String EFFECTS_KEY = "effects.address";
 
+    /** The command with which a process reports an effect. */
+    public static final String EFFECT_USAGE = "effect <list> <name>";
+
     private static final int MOST_CONNECTIONS = 256;
 
     private final ServerSocket port =
@@ -65,8 +68,7 @@ public final class LinePort implements AutoCloseable {
             connection.setTcpNoDelay(true);
             Reader in = new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
             for (String line = Lines.read(in); line != null; line = Lines.read(in)) {
-                String answer =
-                        line.length() > Lines.MOST_CHARS ? "error " + Lines.TOO_LONG : answers.apply(line.strip());
+                String answer = answer(line);
                 connection.getOutputStream().write((answer + "\n").getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException isGone) {
@@ -74,6 +76,10 @@ public final class LinePort implements AutoCloseable {
         } finally {
             end(connection);
         }
+    }
+
+    private String answer(String line) {
+        return Lines.refusal(line).orElseGet(() -> answers.apply(line.strip()));
     }
 
     private void end(Socket connection) {

@@ -2,16 +2,17 @@ package io.embeddedcluster.internal.application;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the lines in which other programs send commands. */
 public final class Lines {
 
     /** The maximum length of a line, which is much longer than any command. */
-    public static final int MOST_CHARS = 64 * 1024;
+    private static final int MOST_CHARS = 64 * 1024;
 
-    /** Explains why a longer line is refused. */
-    public static final String TOO_LONG = "a line of more than " + MOST_CHARS + " characters (expected: a command)";
+    /** An answer begins with this word if the command has failed. */
+    public static final String ERROR = "error ";
 
     private Lines() {}
 
@@ -28,5 +29,17 @@ public final class Lines {
             }
         }
         return line.toString();
+    }
+
+    /** {@return the answer that refuses a line from {@link #read}; empty unless the line is too long} */
+    public static Optional<String> refusal(String line) {
+        return line.length() > MOST_CHARS
+                ? Optional.of(error("a line of more than " + MOST_CHARS + " characters (expected: a command)"))
+                : Optional.empty();
+    }
+
+    /** {@return the answer to a command that has failed, with the first line of the reason} */
+    public static String error(String reason) {
+        return ERROR + reason.strip().lines().findFirst().orElse("");
     }
 }

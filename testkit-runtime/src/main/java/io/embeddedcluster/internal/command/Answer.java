@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.command;
 
+import io.embeddedcluster.internal.application.Lines;
 import java.util.function.Supplier;
 
 /**
@@ -9,8 +10,6 @@ import java.util.function.Supplier;
  * @param isLast whether the program ends after this answer
  */
 public record Answer(String line, boolean isLast) {
-
-    private static final String ERROR = "error ";
 
     /** {@return the result of an action; an exception becomes an error answer, so that a failed command does not end the cluster} */
     static Answer of(Supplier<String> action) {
@@ -33,11 +32,11 @@ public record Answer(String line, boolean isLast) {
     }
 
     static Answer error(String text) {
-        return new Answer(ERROR + OneLine.of(text), false);
+        return new Answer(Lines.error(text), false);
     }
 
     boolean isError() {
-        return line.startsWith(ERROR);
+        return line.startsWith(Lines.ERROR);
     }
 
     Answer last() {

@@ -61,7 +61,7 @@ public final class CommandLoop {
                 continue;
             }
             end = End.DONE;
-            Answer answer = line.length() <= Lines.MOST_CHARS ? obey(line) : Answer.error(Lines.TOO_LONG);
+            Answer answer = obeyIfShort(line);
             out.println(answer.line());
             out.flush();
             if (stopsAtError && answer.isError()) {
@@ -72,5 +72,9 @@ public final class CommandLoop {
             }
         }
         return end;
+    }
+
+    private Answer obeyIfShort(String line) {
+        return Lines.refusal(line).map(refusal -> new Answer(refusal, false)).orElseGet(() -> obey(line));
     }
 }

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.LinePort;
 import io.embeddedcluster.internal.explore.Trial;
@@ -82,12 +81,8 @@ final class CommandTrial implements Trial {
 
     @Override
     public String symptom(Throwable failure) {
-        return failure instanceof CheckFailedError check
-                ? check.result().anomalies().stream()
-                        .map(Anomaly::name)
-                        .findFirst()
-                        .orElse("")
-                : String.valueOf(failure.getMessage()).replaceAll("\\d+", "#");
+        return Trial.anomalyOf(failure)
+                .orElseGet(() -> String.valueOf(failure.getMessage()).replaceAll("\\d+", "#"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.application.LinePort;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.EffectsCheck;
 import io.embeddedcluster.world.World;
@@ -21,7 +22,7 @@ final class EffectCommands {
     }
 
     void addTo(CommandTable commands) {
-        commands.askWithText("effect <list> <name>", 2, words -> {
+        commands.askWithText(LinePort.EFFECT_USAGE, 2, words -> {
             world.effects(words.get(0)).add(words.get(1));
             return "";
         });

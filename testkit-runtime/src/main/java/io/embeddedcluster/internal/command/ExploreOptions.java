@@ -6,8 +6,8 @@ import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
-import io.embeddedcluster.internal.explore.Shard;
 import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.report.FileName;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -111,17 +111,12 @@ public final class ExploreOptions {
             throw new IllegalArgumentException(
                     "--parallel: " + parallelism + " (expected: 1 to " + MOST_PARALLEL + ")");
         }
-        return new ExplorationSpec(
+        return ExplorationSpec.of(
                 String.join(" ", command),
-                ExplorationSpec.limit(Optional.ofNullable(seconds)
-                        .or(() -> JvmSettings.value(ExplorationSpec.SECONDS))
-                        .orElse(ExplorationSpec.DEFAULT_SECONDS)),
+                key -> Optional.ofNullable(key.equals(ExplorationSpec.SECONDS) ? seconds : shard)
+                        .or(() -> JvmSettings.value(key)),
                 ofWorld.seed,
                 except,
-                Optional.ofNullable(shard)
-                        .or(() -> JvmSettings.value(ExplorationSpec.SHARD))
-                        .map(Shard::parse)
-                        .orElse(Shard.WHOLE),
                 parallelism);
     }
 
@@ -132,18 +127,12 @@ public final class ExploreOptions {
         ProgramRuns runs = new ProgramRuns(systems, world -> new CommandTrial(world, ofWorld.links, command), out);
         Optional<Explored> explored = Exploration.run(exploration, runs);
         explored.ifPresent(result -> result.write(ending -> Files.createDirectories(results)
-                        .resolve(fileName(exploration.test()) + ending)
+                        .resolve(FileName.ofCommand(exploration.test()) + ending)
                         .toAbsolutePath())
                 .lines()
                 .forEach(out::println));
         out.flush();
         return runs.hasFailed() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
-    }
-
-    /** The hash keeps two commands apart that differ only in signs, or only at their ends. */
-    private static String fileName(String test) {
-        String words = test.replaceAll("\\W+", "-");
-        return words.substring(0, Math.min(words.length(), 60)) + "-" + Integer.toHexString(test.hashCode());
     }
 
     private int repeat(List<LaunchedSystem> systems, List<Ambush.Aim> aims) throws IOException, InterruptedException {

@@ -27,12 +27,12 @@ public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps)
      */
     public boolean explore(Duration limit, long seed, PrintWriter out) {
         ProgramRuns runs = new ProgramRuns(List.of(system), launched -> new Execution(launched.world(), steps), out);
-        Exploration.run(
+        Exploration.summarize(
                         new ExplorationSpec(name, limit, seed, List.of(), Shard.WHOLE, 1),
                         (run, ofRun) ->
                                 runs.hasFailed() ? CompletableFuture.completedFuture(run) : runs.begin(run, ofRun))
-                .filter(explored -> !runs.hasFailed())
-                .ifPresent(explored -> explored.summary().text().lines().forEach(out::println));
+                .filter(summary -> !runs.hasFailed())
+                .ifPresent(summary -> summary.text().lines().forEach(out::println));
         out.flush();
         return runs.hasFailed();
     }

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ final class ProgramRuns implements Runner {
     private final Function<LaunchedWorld, Trial> trials;
     private final PrintWriter out;
     private final Set<LaunchedWorld> running = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger failureCount = new AtomicInteger();
+    private volatile boolean hasFailed;
     private int runCount;
 
     /** @param trials makes the test for the clusters of one run */
@@ -36,7 +35,7 @@ final class ProgramRuns implements Runner {
 
     /** {@return whether a run has printed a failure} */
     boolean hasFailed() {
-        return failureCount.get() > 0;
+        return hasFailed;
     }
 
     @Override
@@ -63,7 +62,7 @@ final class ProgramRuns implements Runner {
         } catch (Dismissal dismissal) {
             return String.valueOf(dismissal.getMessage());
         } catch (Throwable failure) {
-            failureCount.incrementAndGet();
+            hasFailed = true;
             Stream<Throwable> notes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                     .limit(2)
                     .flatMap(each -> Stream.of(each.getSuppressed()))

@@ -42,6 +42,7 @@ public final class Exploration {
 
     private final ExplorationSpec spec;
     private final Runner runner;
+    private final boolean needsPage;
     private final List<QuietRun.Lesson> lessons = new CopyOnWriteArrayList<>();
     private final Map<Case, FaultRun.End> ends = new LinkedHashMap<>();
     private final Set<String> symptoms = new HashSet<>();
@@ -53,14 +54,20 @@ public final class Exploration {
 
     private record OpenRun(FaultRun run, int number, CompletableFuture<?> end) {}
 
-    private Exploration(ExplorationSpec spec, Runner runner) {
+    private Exploration(ExplorationSpec spec, Runner runner, boolean needsPage) {
+        this.needsPage = needsPage;
         this.spec = spec;
         this.runner = runner;
     }
 
     /** {@return what the runs have tried; empty if a run without faults has not passed} */
     public static Optional<Explored> run(ExplorationSpec spec, Runner runner) {
-        return new Exploration(spec, runner).explore();
+        return new Exploration(spec, runner, true).explore();
+    }
+
+    /** As {@link #run}, for a caller that writes no page. */
+    public static Optional<Summary> summarize(ExplorationSpec spec, Runner runner) {
+        return new Exploration(spec, runner, false).explore().map(Explored::summary);
     }
 
     private Optional<Explored> explore() {
@@ -72,16 +79,18 @@ public final class Exploration {
         if (lessons.size() < 2) {
             return Optional.empty();
         }
+        boolean hasCaseBegun = false;
         for (Case planned : List.copyOf(ends.keySet())) {
             judgeUntil(spec.parallelism() - 1);
             // Even a test that is slower than the limit meets one fault.
-            if (isStopped || (isTimeOver() && runCount > lessons.size())) {
+            if (isStopped || (isTimeOver() && hasCaseBegun)) {
                 break;
             }
             if (Objects.requireNonNull(ends.get(planned)).result() == Result.NOT_TRIED && isNews(planned)) {
                 FaultRun run = new FaultRun(
                         planned.name(), planned, new FaultRun.Patience(suspicious(), suspicious()), Optional.empty());
                 open.add(new OpenRun(run, runCount + 1, begin(run)));
+                hasCaseBegun = true;
             }
         }
         judgeUntil(0);
@@ -111,7 +120,9 @@ public final class Exploration {
         Plan.spared(moments).stream()
                 .filter(spec.shard()::has)
                 .forEach(planned -> ends.put(planned, new FaultRun.End(Result.SPARED)));
-        page = Explored.pageOf(spec.test(), world);
+        if (needsPage) {
+            page = Explored.pageOf(spec.test(), world);
+        }
         lessons.add(second);
     }
 

@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.explore;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The settings of one exploration.
@@ -22,14 +24,26 @@ public record ExplorationSpec(
     public static final String SHARD = "embeddedcluster.explore.shard";
 
     /** The limit if the user gives no limit. */
-    public static final String DEFAULT_SECONDS = "60";
+    private static final String DEFAULT_SECONDS = "60";
 
     /**
-     * Reads a limit.
+     * Reads the limit and the shard from the user's settings.
      *
-     * @throws IllegalArgumentException if the text is no positive number
+     * @param settings returns the value of {@link #SECONDS} or {@link #SHARD}
+     * @throws IllegalArgumentException if a setting is wrong
      */
-    public static Duration limit(String seconds) {
+    public static ExplorationSpec of(
+            String test, Function<String, Optional<String>> settings, long seed, List<String> except, int parallelism) {
+        return new ExplorationSpec(
+                test,
+                limit(settings.apply(SECONDS).orElse(DEFAULT_SECONDS)),
+                seed,
+                except,
+                settings.apply(SHARD).map(Shard::parse).orElse(Shard.WHOLE),
+                parallelism);
+    }
+
+    private static Duration limit(String seconds) {
         if (!seconds.matches("[1-9]\\d{0,6}")) {
             throw new IllegalArgumentException("seconds: " + seconds + " (expected: a whole number, at least 1)");
         }

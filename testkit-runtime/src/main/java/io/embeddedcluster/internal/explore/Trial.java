@@ -1,8 +1,11 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.moment.Ambush;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** One execution of an explored test, whose clusters run already. Threading: the thread of the test. */
@@ -17,6 +20,13 @@ public interface Trial {
      * @throws Dismissal if the test has declared that it does not apply
      */
     void proceed() throws Throwable;
+
+    /** {@return the name of the first anomaly, if a check has failed} */
+    static Optional<String> anomalyOf(Throwable failure) {
+        return failure instanceof CheckFailedError check
+                ? check.result().anomalies().stream().map(Anomaly::name).findFirst()
+                : Optional.empty();
+    }
 
     /** {@return what this failure has in common with all equal failures} */
     String symptom(Throwable failure);

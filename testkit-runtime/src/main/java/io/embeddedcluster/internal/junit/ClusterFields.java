@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
@@ -60,10 +59,7 @@ final class ClusterFields {
      */
     void requireUnshared(Field field, ExtensionContext context) {
         boolean isInherited = !field.getDeclaringClass().equals(context.getRequiredTestClass());
-        boolean isParallel = context.getExecutionMode() == ExecutionMode.CONCURRENT
-                && context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
-                        .orElse(false);
-        if (isInherited && isParallel) {
+        if (isInherited && TestAnnotations.isParallel(context)) {
             throw new ExtensionConfigurationException(place(field) + ": "
                     + context.getRequiredTestClass().getName()
                     + " inherits it, and would share it with classes that run in parallel"

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -34,15 +33,11 @@ final class ExploreSwitch {
     private static final Namespace NAMESPACE = Namespace.create(ExploreSwitch.class);
     private static final ExploreTemplate.Attributes DEFAULTS = new ExploreTemplate.Attributes(0, 0, List.of());
 
-    /** The templates of the testkit choose their faults themselves. */
-    private static final String OWN_TEMPLATES = "io.embeddedcluster.";
-
     private final ExtensionContext outermost;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
 
     /** @param obstacle why the test cannot be explored, if this is known already */
-    private record Candidate(
-            ExtensionContext test, ExplorationSpec spec, Optional<ClusterOwner> owner, Optional<String> obstacle) {}
+    private record Candidate(ExtensionContext test, ExplorationSpec spec, FreshRuns fresh, Optional<String> obstacle) {}
 
     private ExploreSwitch(ExtensionContext outermost) {
         this.outermost = outermost;
@@ -88,7 +83,7 @@ final class ExploreSwitch {
                     new Candidate(
                             test,
                             JunitExplorations.spec(test, DEFAULTS, 1),
-                            declarations.get(0).otherOwner(),
+                            new FreshRuns(declarations, test),
                             obstacle(test, declarations)));
         } catch (IllegalArgumentException misuse) {
             throw new ExtensionConfigurationException(
@@ -99,8 +94,7 @@ final class ExploreSwitch {
     private static boolean choosesItsFaults(Method test) {
         return AnnotationSupport.findRepeatableAnnotations(test, ExtendWith.class).stream()
                 .flatMap(extensions -> Stream.of(extensions.value()))
-                .anyMatch(extension -> TestTemplateInvocationContextProvider.class.isAssignableFrom(extension)
-                        && extension.getName().startsWith(OWN_TEMPLATES));
+                .anyMatch(FaultTemplate.class::isAssignableFrom);
     }
 
     private static Optional<String> obstacle(ExtensionContext test, List<ClusterDeclaration<?>> declarations) {
@@ -160,11 +154,11 @@ final class ExploreSwitch {
     private Explored explore(Candidate candidate, List<AssertionError> finds) {
         List<NestedRun> runs = new ArrayList<>();
         Optional<Explored> explored = Exploration.run(candidate.spec(), (run, seed) -> {
-            candidate.owner().ifPresent(owner -> owner.replace(candidate.test(), seed));
+            candidate.fresh().replaceClustersOfOwner(seed);
             runs.add(NestedRun.execute(run, candidate.test(), seed));
             return CompletableFuture.completedFuture(true);
         });
-        candidate.owner().ifPresent(owner -> owner.replace(candidate.test(), 0));
+        candidate.fresh().replaceClustersOfOwner(0);
         for (NestedRun run : runs) {
             run.find().ifPresent(find -> {
                 find.addSuppressed(

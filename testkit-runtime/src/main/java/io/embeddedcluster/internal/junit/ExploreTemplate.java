@@ -12,10 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
 /** Runs a test without faults, and then once for each case of its plan. */
-public abstract class ExploreTemplate implements TestTemplateInvocationContextProvider {
+public abstract class ExploreTemplate implements FaultTemplate {
 
     /** The attributes of the annotation, which explains them. */
     public record Attributes(int seconds, long seed, List<String> except) {}

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.report.FileName;
 import io.embeddedcluster.internal.report.Report;
 import io.embeddedcluster.internal.report.Timeline;
 import java.io.FileOutputStream;
@@ -23,12 +24,6 @@ public final class FailureFile {
     /** One part of JUnit's unique id. The group is its value, without the parameters of a method. */
     private static final Pattern ID_PART = Pattern.compile("\\[(?!engine)[^:]+:([^](]+)[^]]*]");
 
-    /** Windows refuses some of these characters in a name, and a JVM in the locale C refuses all outside of ASCII. */
-    private static final Pattern UNSAFE = Pattern.compile("[^\\w.$# ,-]");
-
-    /** File systems allow 255 characters, including the ending. */
-    private static final int MOST_NAME_CHARS = 200;
-
     private FailureFile() {}
 
     /**
@@ -37,7 +32,8 @@ public final class FailureFile {
      * @return the path, or the reason why the file could not be written
      */
     static String writeJournal(ExtensionContext test, Timeline timeline) {
-        Path file = reports().resolve(fileName(name(test)) + ".journal.txt").toAbsolutePath();
+        Path file =
+                reports().resolve(FileName.ofTest(name(test)) + ".journal.txt").toAbsolutePath();
         try {
             Files.createDirectories(file.getParent());
             try (PrintWriter out = new PrintWriter(new FileWriter(file.toFile(), StandardCharsets.UTF_8))) {
@@ -61,7 +57,7 @@ public final class FailureFile {
         try {
             // In a URL, the # before the number of a run would end the path.
             Path file = Files.createDirectories(reports())
-                    .resolve(fileName(name(test)).replace("#", "") + ".html");
+                    .resolve(FileName.ofTest(name(test)).replace("#", "") + ".html");
             Report report = new Report(name(test), failure.toString(), beginMicros);
             try (OutputStream out = new FileOutputStream(file.toFile())) {
                 report.write(timeline, out);
@@ -75,7 +71,7 @@ public final class FailureFile {
     /** {@return the path of another file for this test, in a folder that exists} */
     public static Path of(ExtensionContext test, String ending) throws IOException {
         return Files.createDirectories(reports())
-                .resolve(fileName(name(test)) + ending)
+                .resolve(FileName.ofTest(name(test)) + ending)
                 .toAbsolutePath();
     }
 
@@ -85,15 +81,6 @@ public final class FailureFile {
                 .results()
                 .map(part -> part.group(1))
                 .collect(Collectors.joining("."));
-    }
-
-    /** {@return a name that every file system accepts; a changed name ends with a hash, so that two tests do not share a file} */
-    static String fileName(String test) {
-        String safe = UNSAFE.matcher(test).replaceAll("_");
-        if (safe.equals(test) && safe.length() <= MOST_NAME_CHARS) {
-            return test;
-        }
-        return safe.substring(0, Math.min(safe.length(), MOST_NAME_CHARS)) + "-" + Integer.toHexString(test.hashCode());
     }
 
     private static Path reports() {

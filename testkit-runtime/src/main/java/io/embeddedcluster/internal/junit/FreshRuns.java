@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Lets each run of a test template begin in a known state: with a new test instance, new clients and new clusters.
@@ -34,9 +33,7 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
     }
 
     boolean areParallel() {
-        return template.getExecutionMode() == ExecutionMode.CONCURRENT
-                && template.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
-                        .orElse(false);
+        return TestAnnotations.isParallel(template);
     }
 
     /** Closes the clusters of the last run, if an owner other than JUnit keeps them. The next run gets clusters with this seed. */

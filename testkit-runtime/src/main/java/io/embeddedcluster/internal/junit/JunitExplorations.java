@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.junit;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
-import io.embeddedcluster.internal.explore.Shard;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,15 +15,13 @@ final class JunitExplorations {
 
     /** @throws IllegalArgumentException if a setting is wrong */
     static ExplorationSpec spec(ExtensionContext test, ExploreTemplate.Attributes attributes, int parallelism) {
-        String seconds = attributes.seconds() != 0
-                ? Integer.toString(attributes.seconds())
-                : setting(test, ExplorationSpec.SECONDS).orElse(ExplorationSpec.DEFAULT_SECONDS);
-        return new ExplorationSpec(
+        return ExplorationSpec.of(
                 name(test),
-                ExplorationSpec.limit(seconds),
+                key -> key.equals(ExplorationSpec.SECONDS) && attributes.seconds() != 0
+                        ? Optional.of(Integer.toString(attributes.seconds()))
+                        : setting(test, key),
                 attributes.seed(),
                 attributes.except(),
-                setting(test, ExplorationSpec.SHARD).map(Shard::parse).orElse(Shard.WHOLE),
                 parallelism);
     }
 

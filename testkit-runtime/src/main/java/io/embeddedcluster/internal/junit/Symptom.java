@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.check.Anomaly;
-import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.explore.Trial;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,14 +15,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public record Symptom(Class<? extends Throwable> type, Optional<String> anomaly, List<Integer> lines) {
 
     public static Symptom of(Throwable failure, ExtensionContext run) {
-        Optional<String> anomaly = failure instanceof CheckFailedError check
-                ? check.result().anomalies().stream().map(Anomaly::name).findFirst()
-                : Optional.empty();
         String testClass = run.getRequiredTestMethod().getDeclaringClass().getName();
         List<Integer> lines = Stream.of(failure.getStackTrace())
                 .filter(frame -> frame.getClassName().equals(testClass))
                 .map(StackTraceElement::getLineNumber)
                 .toList();
-        return new Symptom(failure.getClass(), anomaly, lines);
+        return new Symptom(failure.getClass(), Trial.anomalyOf(failure), lines);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
@@ -23,6 +24,13 @@ public final class TestAnnotations {
                         Optional::isPresent,
                         place -> place.get().getParent())
                 .flatMap(place -> place.flatMap(ExtensionContext::getElement).stream());
+    }
+
+    /** {@return whether JUnit executes this test or class beside other tests} */
+    static boolean isParallel(ExtensionContext context) {
+        return context.getExecutionMode() == ExecutionMode.CONCURRENT
+                && context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
+                        .orElse(false);
     }
 
     /**

@@ -105,7 +105,10 @@ public final class Census implements Moments.Listener, AutoCloseable {
         if (receivers.size() < 2) {
             receivers.add(occurrence.request().clientId());
         }
-        if (!hasTestReceived && receivers.size() == 1 && occurrence.instance().isEmpty() && lookCount++ < MOST_LOOKS) {
+        if (!hasTestReceived
+                && mayOnlyTheTestReceive()
+                && occurrence.instance().isEmpty()
+                && lookCount++ < MOST_LOOKS) {
             hasTestReceived =
                     test.callsFromItsClass(occurrence.member().production().clientPackages());
         }
@@ -113,7 +116,12 @@ public final class Census implements Moments.Listener, AutoCloseable {
 
     /** {@return whether the only consumer belongs to the test, so that the application is the sender} */
     private boolean doesOnlyTheTestReceive() {
-        return hasTestReceived && receivers.size() == 1 && !receivers.contains("") && lists.isEmpty();
+        return hasTestReceived && mayOnlyTheTestReceive();
+    }
+
+    /** Consumers without an id cannot be told apart. */
+    private boolean mayOnlyTheTestReceive() {
+        return receivers.size() == 1 && !receivers.contains("") && lists.isEmpty();
     }
 
     private static void note(Set<String> names, Occurrence occurrence) {

@@ -14,7 +14,6 @@ import io.embeddedcluster.internal.hazard.Scene;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.internal.journal.Vocabulary;
 import io.embeddedcluster.redis.internal.command.CommandNames;
-import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.real.InstancePorts;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** The moments of the clients of Redis, and the hazards at these moments. */
 final class RedisProduction extends Production {
@@ -45,15 +43,12 @@ final class RedisProduction extends Production {
 
     private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(30);
 
-    private final ServersEngine engine;
-    private final Supplier<List<ClusterNode>> nodes;
     private final ServerFaults faults;
     private final Operator operator;
 
     RedisProduction(Operator operator, ServerFaults faults) {
         super("redis.nodes", operator.nodes());
-        this.engine = operator.engine();
-        this.nodes = operator.nodes();
+
         this.faults = faults;
         this.operator = operator;
     }
@@ -67,9 +62,9 @@ final class RedisProduction extends Production {
 
     @Override
     public Optional<Translator> translator(String node, Map<String, Integer> ports) {
-        return nodes.get().size() == 1 && !engine.isCluster()
+        return operator.nodes().get().size() == 1 && !operator.engine().isCluster()
                 ? Optional.empty()
-                : Optional.of(new InstancePorts(otherPorts(nodes.get(), ports)));
+                : Optional.of(new InstancePorts(otherPorts(operator.nodes().get(), ports)));
     }
 
     @Override
@@ -96,12 +91,12 @@ final class RedisProduction extends Production {
 
     @Override
     public void expire(EdgeRequest request) {
-        engine.endLeases(address -> request.peer().endsWith(" " + address));
+        operator.engine().endLeases(address -> request.peer().endsWith(" " + address));
     }
 
     @Override
     public Optional<Boolean> isDrained() {
-        return engine.isDrained();
+        return operator.engine().isDrained();
     }
 
     @Override
@@ -138,14 +133,14 @@ final class RedisProduction extends Production {
                 Hazard.before("answer-loading", 5, "{node} answered LOADING", writes)
                         .decides(new Verdict.AnswerWithError("LOADING Redis is loading the dataset in memory"))
                         .with(LEAVES_NO_TRACE, SPARES_INPUT)));
-        if (engine.hasHistory()) {
+        if (operator.engine().hasHistory()) {
             hazards.add(Hazard.before(
                             "expire-keys",
                             3,
                             "the application stood still until its short-lived keys had expired",
                             Hazard.anyOf(Hazard.EFFECT))
                     .does(scene -> {
-                        engine.endLeases(address -> true);
+                        operator.engine().endLeases(address -> true);
                         scene.awaitTakeover();
                     }));
         }
@@ -196,7 +191,7 @@ final class RedisProduction extends Production {
         Bytes key = Bytes.of(scene.request().named("key").stream().findFirst().orElse(""));
         int slot = HashSlot.of(key);
         // The first fault of a pair can still move the slot.
-        scene.await(FAILOVER_LIMIT, () -> engine.hasRecovered() && !SlotMove.isMoving(operator, slot));
+        scene.await(FAILOVER_LIMIT, () -> operator.engine().hasRecovered() && !SlotMove.isMoving(operator, slot));
         SlotMove.targets(operator, slot).stream()
                 .findFirst()
                 .ifPresent(target -> keep(scene, faults.moveSlot(slot, target, List.of(key))));
@@ -204,7 +199,7 @@ final class RedisProduction extends Production {
 
     /** A client with an old topology can send its request to a replica. Then the master of this replica hands its role over. */
     private void failOver(Scene scene) {
-        scene.await(FAILOVER_LIMIT, engine::hasRecovered);
+        scene.await(FAILOVER_LIMIT, operator.engine()::hasRecovered);
         ClusterNode master = operator.masterOf(scene.node()).orElse(scene.node());
         if (!operator.replicasOf(master).isEmpty()) {
             keep(scene, faults.failOver(master));
@@ -230,7 +225,7 @@ final class RedisProduction extends Production {
     /** The replicas first get all earlier writes, so the fault loses only the writes from this moment on. */
     private void loseMaster(Scene scene) {
         ClusterNode master = scene.node();
-        scene.await(FAILOVER_LIMIT, engine.topology()::isFullyReplicated);
+        scene.await(FAILOVER_LIMIT, operator.engine().topology()::isFullyReplicated);
         List<ClusterNode> replicas = operator.replicasOf(master);
         if (replicas.isEmpty()) {
             return;
@@ -242,7 +237,7 @@ final class RedisProduction extends Production {
         scene.sleep(UNREPLICATED);
         master.kill();
         losses.forEach(Fault::close);
-        scene.await(FAILOVER_LIMIT, engine.topology()::servesAllSlots);
+        scene.await(FAILOVER_LIMIT, operator.engine().topology()::servesAllSlots);
         master.start();
     }
 }

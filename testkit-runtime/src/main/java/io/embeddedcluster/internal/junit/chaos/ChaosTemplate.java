@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import io.embeddedcluster.internal.junit.FaultTemplate;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import java.lang.reflect.Method;
@@ -11,10 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
 /** Runs a chaos test several times, each time with a different schedule of faults, and then reruns a failed run. */
-public abstract class ChaosTemplate implements TestTemplateInvocationContextProvider {
+public abstract class ChaosTemplate implements FaultTemplate {
 
     /** {@return the attributes of the annotation on a method} */
     protected abstract ChaosSettings settings(Method test);

@@ -1,0 +1,6 @@
+package io.embeddedcluster.internal.junit;
+
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+
+/** A test template of the testkit that chooses the faults of its runs. {@link ExploreSwitch} leaves its tests alone. */
+public interface FaultTemplate extends TestTemplateInvocationContextProvider {}
