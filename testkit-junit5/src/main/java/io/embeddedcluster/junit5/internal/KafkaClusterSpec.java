@@ -76,6 +76,7 @@ public record KafkaClusterSpec(
                 .filter(name -> !name.startsWith("__"))
                 .forEach(cluster::deleteTopic);
         ClusterParts.of(cluster).recordedHistory().ifPresent(History::clear);
+        ClusterParts.of(cluster).engine().effects().clear(); // an engine without a history has effects too
     }
 
     @Override

@@ -10,11 +10,9 @@ import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.history.Hints;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
-import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.consistency.QuorumCheck;
 import io.embeddedcluster.internal.judge.consistency.QuorumFindingKind;
 import io.embeddedcluster.internal.judge.delivery.DeliveryCheck;
@@ -33,9 +31,7 @@ import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.world.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
@@ -150,20 +146,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
             List<String> topics,
             Optional<Function<Message, Optional<String>>> naming,
             List<ReportedEffect> effects) {
-        return check(
-                new EffectQuestion(
-                        query.list(),
-                        topics,
-                        query.guarantee(),
-                        naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record)))),
-                effects);
-    }
-
-    private static Message message(String topic, StoredRecord record) {
-        Map<String, String> fields = new LinkedHashMap<>();
-        Optional.ofNullable(record.key()).ifPresent(key -> fields.put("key", RecordText.whole(key)));
-        Optional.ofNullable(record.value()).ifPresent(value -> fields.put("value", RecordText.whole(value)));
-        return new Message(topic, fields);
+        return check(EffectQuestion.of(query, topics, naming), effects);
     }
 
     private List<JournalEntry> journal() {

@@ -1,8 +1,14 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.world.Message;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What a test wants to know about a list of effects.
@@ -16,6 +22,23 @@ public record EffectQuestion(String list, List<String> topics, Guarantee guarant
     /** Copies the list. */
     public EffectQuestion {
         topics = List.copyOf(topics);
+    }
+
+    /** {@return the question of a world, whose rule for names sees a record as a message} */
+    public static EffectQuestion of(
+            EffectQuery query, List<String> topics, Optional<Function<Message, Optional<String>>> naming) {
+        return new EffectQuestion(
+                query.list(),
+                topics,
+                query.guarantee(),
+                naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record))));
+    }
+
+    private static Message message(String topic, StoredRecord record) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        Optional.ofNullable(record.key()).ifPresent(key -> fields.put("key", RecordText.whole(key)));
+        Optional.ofNullable(record.value()).ifPresent(value -> fields.put("value", RecordText.whole(value)));
+        return new Message(topic, fields);
     }
 
     /** The test's own rule for the effect of a record. */

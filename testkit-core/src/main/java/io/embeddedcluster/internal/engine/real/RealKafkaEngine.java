@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -201,6 +202,11 @@ final class RealKafkaEngine extends AdminEngine {
     @Override
     public Ensemble ensemble() {
         return controllers;
+    }
+
+    @Override
+    public Optional<MessageSources> sources() {
+        return Optional.of(new RealSources(servers, topics(), transactions()));
     }
 
     @Override

@@ -164,10 +164,20 @@ final class RealTruth implements ClusterTruth {
     }
 
     private ReplicaLog log(int broker, TopicPartition partition, long highWatermark) {
+        return ReplicaLog.of(broker, highWatermark, read(broker, partition), BatchContents::of);
+    }
+
+    /** {@return all batches of a replica; empty if no broker answers} The topic must be in an {@link #image}. */
+    Optional<LogContent> content(int broker, TopicPartition partition) {
+        configs.computeIfAbsent(partition.topic(), name -> topics.config(name).orElse(null));
+        return configs.containsKey(partition.topic()) ? Optional.of(read(broker, partition)) : Optional.empty();
+    }
+
+    private LogContent read(int broker, TopicPartition partition) {
         ReplicaFiles files = servers.files(broker, partition.toString());
-        ReplicaLog log = ReplicaLog.of(broker, highWatermark, LogContent.read(files.segments()), BatchContents::of);
+        LogContent content = LogContent.read(files.segments());
         learnWhatMayBeGone(broker, partition, files);
-        return log;
+        return content;
     }
 
     /** Controllers promise nothing to clients. */

@@ -40,6 +40,7 @@ final class ServerProcesses implements AutoCloseable {
     private final LiveNodes live;
     private final ChildProcesses children;
     private final AcknowledgementLedger ledger = new AcknowledgementLedger();
+    private final AcknowledgementLedger ofAnyAcks = AcknowledgementLedger.ofAnyAcks();
     private final RelayedTopics topics = new RelayedTopics();
     private final ControllerNews news = new ControllerNews();
     private final List<NodeSlot<ServerNode>> brokers = new CopyOnWriteArrayList<>();
@@ -147,7 +148,7 @@ final class ServerProcesses implements AutoCloseable {
                 server,
                 servers.stream().filter(other -> !other.equals(server)).toList(),
                 news,
-                new RelayedExchanges(host, new NodeObserver(host, List.of(ledger)), topics),
+                new RelayedExchanges(host, new NodeObserver(host, List.of(ledger, ofAnyAcks)), topics),
                 reason -> processes.died(host.name(), reason));
     }
 
@@ -171,6 +172,11 @@ final class ServerProcesses implements AutoCloseable {
     /** {@return the records that the brokers have acknowledged to clients so far} */
     AcknowledgementLedger ledger() {
         return ledger;
+    }
+
+    /** {@return all records that their producers take for written} */
+    AcknowledgementLedger ofAnyAcks() {
+        return ofAnyAcks;
     }
 
     /** {@return the slots of the brokers, in the order of their node ids} */

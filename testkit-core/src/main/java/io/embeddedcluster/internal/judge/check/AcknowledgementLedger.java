@@ -37,7 +37,22 @@ public final class AcknowledgementLedger implements PromiseObserver {
     private final Map<String, SortedMap<Integer, Long>> compactedEnds = new TreeMap<>();
 
     private final Set<String> deletedTopics = new TreeSet<>();
+    private final boolean needsAcksAll;
     private int size;
+
+    /** Makes a ledger of the acknowledgements with acks=all. */
+    public AcknowledgementLedger() {
+        this(true);
+    }
+
+    private AcknowledgementLedger(boolean needsAcksAll) {
+        this.needsAcksAll = needsAcksAll;
+    }
+
+    /** {@return a ledger that also records the acknowledgements with acks=1, although brokers may lose these records} */
+    public static AcknowledgementLedger ofAnyAcks() {
+        return new AcknowledgementLedger(false);
+    }
 
     @Override
     public synchronized void topicDeletionAsked(NodeName node, TopicDeletionAsked event) {
@@ -69,7 +84,7 @@ public final class AcknowledgementLedger implements PromiseObserver {
 
     @Override
     public synchronized void recordsAcknowledged(NodeName node, RecordsAcknowledged event) {
-        if (event.acks() == ACKS_ALL && size < CAPACITY) {
+        if ((event.acks() == ACKS_ALL || !needsAcksAll) && size < CAPACITY) {
             size++;
             byTopic.computeIfAbsent(event.topicId(), topic -> new TreeMap<>())
                     .computeIfAbsent(event.partition(), partition -> new ArrayList<>())

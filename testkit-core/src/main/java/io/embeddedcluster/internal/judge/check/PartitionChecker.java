@@ -47,6 +47,13 @@ public final class PartitionChecker {
         return new PartitionFindings(anomalies, allowedLosses);
     }
 
+    /** {@return a description of each acknowledged batch that is not at its place in the leader's log, even if the loss is allowed} */
+    public static List<String> lost(PartitionTruth truth) {
+        return losses(truth).stream()
+                .map(loss -> loss.promised + ", " + loss.problem)
+                .toList();
+    }
+
     /** An acknowledged batch that is not at its place in the log. */
     private record Loss(AcknowledgedBatch promised, String problem) {
 

@@ -56,7 +56,10 @@ final class DeletedRecords {
             }
             if (log.isDeleted(0)) {
                 if (evidence.writes(log.partition()).stream().noneMatch(write -> write.offset() == 0)) {
-                    gaps.add("deleted records of " + log.partition() + " were written before the history began");
+                    gaps.add("deleted records of " + log.partition()
+                            + (evidence.hasHistory()
+                                    ? " were written before the history began"
+                                    : " are unknown without a history"));
                 }
                 evidence.sends(log).stream()
                         .filter(send -> send.stored().isEmpty())

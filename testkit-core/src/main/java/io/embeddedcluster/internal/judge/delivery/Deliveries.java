@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  */
 final class Deliveries {
 
+    private static final String NO_HISTORY = "this engine records no history that could show the reason";
+
     private final Evidence evidence;
     private final Tenures tenures;
     private final Commits commits;
@@ -37,6 +39,9 @@ final class Deliveries {
 
     /** {@return why the application may have seen these records, which have the same name, before both effects} */
     Reason whyTwice(List<InputRecord> records, Effect first, Effect second) {
+        if (!evidence.hasHistory()) {
+            return onlyInLog(records);
+        }
         long micros = second.call().beginMicros();
         List<InputRecord> fetched = records.stream()
                 .filter(record -> !fetches(record, micros).isEmpty())
@@ -64,6 +69,13 @@ final class Deliveries {
                 .flatMap(reader -> reader.repetition(record, micros, commits).stream())
                 .findFirst()
                 .orElseGet(() -> fetchedOnce(record, fetches(record, micros).get(0), first));
+    }
+
+    private static Reason onlyInLog(List<InputRecord> records) {
+        return Reason.of(records.stream()
+                .limit(2)
+                .map(InputRecord::toString)
+                .collect(Collectors.joining(" and at ", "the log has it at ", "; " + NO_HISTORY)));
     }
 
     private static Reason fetchedOnce(InputRecord record, Fetched fetch, Effect first) {
@@ -102,6 +114,9 @@ final class Deliveries {
      * @param done returns some records of a partition that have had their effects
      */
     Reason whyNever(InputRecord record, Function<PartitionId, List<Work>> done) {
+        if (!evidence.hasHistory()) {
+            return onlyInLog(List.of(record));
+        }
         List<PartitionReader> possible = workers.computeIfAbsent(
                 record.log().partition(), partition -> workers(readers(record), done.apply(partition)));
         if (possible.isEmpty()) {
@@ -138,6 +153,9 @@ final class Deliveries {
 
     /** {@return how a record of an aborted transaction may have reached the application} */
     Reason whyAborted(InputRecord record, Effect effect) {
+        if (!evidence.hasHistory()) {
+            return onlyInLog(List.of(record));
+        }
         return fetches(record, effect.call().beginMicros()).stream()
                 .filter(fetch -> !fetch.isReadCommitted())
                 .findFirst()
@@ -149,6 +167,9 @@ final class Deliveries {
 
     /** {@return when consumers have got two records, before the effect of the earlier record} */
     String whyReordered(InputRecord earlier, InputRecord later, Effect late) {
+        if (!evidence.hasHistory()) {
+            return NO_HISTORY;
+        }
         List<Fetched> first = fetches(earlier, late.call().beginMicros());
         List<Fetched> second = fetches(later, late.call().beginMicros());
         if (first.isEmpty() || second.isEmpty()) {

@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.judge.operation.Call;
+import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Fetched;
 import io.embeddedcluster.internal.judge.operation.KafkaOperation;
 import io.embeddedcluster.internal.judge.operation.PartitionId;
@@ -27,6 +29,7 @@ public final class Evidence {
     private final Map<ProducerEpoch, List<TransactionEnded>> endings;
     private final Map<PartitionId, List<Send>> sends = new HashMap<>();
     private final boolean mayCoordinatorsHaveLost;
+    private final boolean hasHistory;
 
     /**
      * Sorts the operations.
@@ -36,12 +39,31 @@ public final class Evidence {
      * @param mayCoordinatorsHaveLost whether a topic of the coordinators had an unclean election
      */
     public Evidence(List<KafkaOperation> operations, List<LeaderLog> logs, boolean mayCoordinatorsHaveLost) {
+        this(operations, logs, mayCoordinatorsHaveLost, true);
+    }
+
+    private Evidence(
+            List<KafkaOperation> operations,
+            List<LeaderLog> logs,
+            boolean mayCoordinatorsHaveLost,
+            boolean hasHistory) {
+        this.hasHistory = hasHistory;
         this.operations = operations;
         logs.forEach(log -> this.logs.put(log.partition(), log));
         this.mayCoordinatorsHaveLost = mayCoordinatorsHaveLost;
         writes = grouped(Produced.class, Produced::partition);
         reads = grouped(Fetched.class, Fetched::partition);
         endings = grouped(TransactionEnded.class, TransactionEnded::producer);
+    }
+
+    /** {@return the evidence of an engine that does not record what its clients do} */
+    public static Evidence withoutHistory(List<ReportedEffect> effects, List<LeaderLog> logs) {
+        return new Evidence(Effect.among(List.of(), effects), logs, false, false);
+    }
+
+    /** {@return whether the requests of clients were recorded; otherwise a missing request proves nothing} */
+    boolean hasHistory() {
+        return hasHistory;
     }
 
     <T extends KafkaOperation, K> Map<K, List<T>> grouped(Class<T> type, Function<T, K> key) {

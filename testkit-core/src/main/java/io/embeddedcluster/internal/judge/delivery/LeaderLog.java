@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.judge.operation.Produced;
 import io.embeddedcluster.internal.judge.operation.ProducerEpoch;
 import io.embeddedcluster.internal.judge.operation.SentBatch;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -98,6 +99,11 @@ public final class LeaderLog {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** {@return whether the log lacks the marker of a transaction} */
+    public boolean hasOpenTransaction() {
+        return Arrays.asList(fates).contains(BatchFate.OPEN);
     }
 
     boolean isCommitted(long offset) {

@@ -16,10 +16,14 @@ import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.parity.client.OfferedVersions;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.World;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -193,5 +197,35 @@ class RealKafkaEngineTest {
         assertThatThrownBy(builder::start)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("not ZooKeeper servers");
+    }
+
+    @Test
+    void lostRecordWithoutAnEffectDoesNotPass(
+            Cluster cluster,
+            World world,
+            @ClientConfig({"acks=1", "enable.idempotence=false"}) KafkaProducer<String, String> producer)
+            throws Exception {
+        cluster.createTopic(TopicSpec.of("hasty", 1, 3));
+        cluster.await().topic("hasty").isFullyInSync();
+        Effects<String> shipped = world.effects("shipped");
+        producer.send(new ProducerRecord<>("hasty", "a coat")).get();
+        shipped.add("a coat");
+        Broker leader = cluster.leaderOf("hasty", 0);
+        Fault split = cluster.faults()
+                .split(
+                        Set.of(leader),
+                        cluster.brokers().stream()
+                                .filter(broker -> !broker.equals(leader))
+                                .collect(Collectors.toSet()));
+        try (split) {
+            producer.send(new ProducerRecord<>("hasty", "a hat")).get();
+            leader.kill();
+            cluster.await().leaderOf("hasty", 0).isNot(leader);
+        }
+        leader.start();
+        cluster.await().topic("hasty").isFullyInSync();
+
+        assertThatThrownBy(() -> shipped.check().atLeastOnce("hasty"))
+                .hasMessageContaining("lost records are unknown without a history");
     }
 }
