@@ -96,10 +96,16 @@ final class Plan {
                         .map(call -> new Ranked(
                                 hazard.rank()
                                         + (moment.role() == RequestRole.READS ? RANK_OF_READS : 0)
-                                        + RANK_OF_POSITION.getOrDefault(call.getValue(), 0),
+                                        + rankOf(hazard, call.getKey(), call.getValue()),
                                 new Case(
                                         call.getValue(),
                                         List.of(new Ambush.Aim(moment.name(), call.getKey(), hazard.name()))))));
+    }
+
+    private static int rankOf(Hazard hazard, int call, String position) {
+        boolean isSwapped = hazard.traits().contains(Hazard.Trait.SUITS_FIRST_CALL);
+        String ranked = isSwapped && call == 1 ? "middle" : isSwapped && position.equals("middle") ? "first" : position;
+        return RANK_OF_POSITION.getOrDefault(ranked, 0);
     }
 
     /** {@return the position of each occurrence to try} */

@@ -46,7 +46,10 @@ public record Hazard(
         /** The client gets no error, although its write is lost. So a failure does not count if the write was the test's own call. */
         LOSES_SILENTLY,
         /** Servers, members and sessions stay as they are, so nothing has to recover. */
-        LEAVES_NO_TRACE
+        LEAVES_NO_TRACE,
+
+        /** The first occurrence shows as much as a later one, and it comes however the client batches its messages. So it is tried first. */
+        SUITS_FIRST_CALL
     }
 
     /** {@return a hazard before a request or an effect, which does nothing yet} */

@@ -34,7 +34,7 @@ record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
         List<Hazard> all = new ArrayList<>(List.of(Hazard.before(
                         "refuse-records", 2, "{node} answered with an error that the producer does not retry", PRODUCE)
                 .decides(new Verdict.AnswerWithError("UNKNOWN_SERVER_ERROR"))
-                .with(LEAVES_NO_TRACE, SPARES_INPUT)));
+                .with(LEAVES_NO_TRACE, SPARES_INPUT, Hazard.Trait.SUITS_FIRST_CALL)));
         if (nodes.brokers().size() > 1
                 && engine.capabilities()
                         .containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART, KafkaCapability.METADATA))) {
@@ -48,7 +48,10 @@ record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
             all.add(Hazard.before(
                             "lose-last-replica",
                             4,
-                            "the other brokers went down; {node} served the request, and went down too",
+                            "the other brokers went down; {node} served the request alone, and went down too"
+                                    + (engine.capabilities().contains(NodeCapability.POWER_LOSS)
+                                            ? ", with a loss of power if min.insync.replicas had let it acknowledge the records"
+                                            : ""),
                             PRODUCE)
                     .does(this::loseLastReplica)
                     .with(SPARES_INPUT));
