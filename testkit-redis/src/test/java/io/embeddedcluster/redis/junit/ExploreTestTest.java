@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.params.SetParams;
 
 /** Explorations with Redis alone. The corpus in {@code testkit-examples} shows what they find. */
 @Timeout(300)
@@ -97,6 +99,37 @@ class ExploreTestTest {
         void test(World world, RedisCluster redis) {
             world.faults().at("INCR of key count").onCall(1).inject("lose-answer");
             counts(redis);
+        }
+    }
+
+    @Test
+    void causeNamesTheWriteWhoseEffectAKillHasPrevented() {
+        assertThat(failures(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1")))
+                .singleElement()
+                .asString()
+                .contains(
+                        "when the fault came, worker-1 had already done SET of key mark, but not yet its next effect");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class MarkingTestCase {
+        @ExploreTest
+        void test(World world) {
+            Effects<String> done = world.effects("done");
+            world.application("worker", 1, instance -> {
+                Jedis client = new Jedis(HostAndPort.from(instance.properties().getProperty("redis.nodes")));
+                Thread worker = new Thread(() -> {
+                    if (client.set("mark", "", SetParams.setParams().nx()) != null) {
+                        done.by(instance).add("coat");
+                    }
+                });
+                worker.start();
+                return () -> {
+                    worker.join();
+                    client.close();
+                };
+            });
+            world.await().atMost(Duration.ofSeconds(5)).until("the work is done", () -> done.count() > 0);
         }
     }
 

@@ -4,6 +4,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.application.InstanceFailure;
+import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.moment.Ambush;
 import io.embeddedcluster.internal.moment.Trail;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A failure that has come twice, in a world that still runs.
@@ -38,7 +40,9 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
         String[] parts = anomaly(lessons.get(0).sources())
                 .map(story -> story.split(": ", 2))
                 .orElse(new String[] {consequence()});
-        String cause = parts.length > 1 ? parts[1] : causeInHistory().orElseGet(() -> causeInSteps(lessons));
+        String cause = (parts.length > 1 ? Optional.of(parts[1]) : causeInHistory())
+                .map(this::withSteps)
+                .orElseGet(() -> causeInSteps(lessons));
         String faults = fired.stream().flatMap(fault -> fault.story().stream()).collect(Collectors.joining(". Then "));
         AssertionError report = new AssertionError(
                 parts[0] + ". Found in " + when + ".\nFault: " + faults + ".\nCause: " + cause + ".\n\n"
@@ -46,6 +50,16 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
                 failure);
         report.setStackTrace(failure.getStackTrace());
         return report;
+    }
+
+    /** The history knows what became of a message. The steps around the fault show what else the application did. */
+    private String withSteps(String cause) {
+        boolean isWorkUndone = Judge.isStall(failure)
+                || Trial.anomalyOf(failure).filter(CauseCheck.MISSING::equals).isPresent();
+        return Stream.concat(
+                        Stream.of(cause.replaceFirst("\\.$", "")),
+                        isWorkUndone ? trail.factsOfUndoneWork().stream() : Stream.empty())
+                .collect(Collectors.joining("; "));
     }
 
     private JoinedWorld world() {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.RequestRole;
@@ -7,8 +8,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -26,32 +29,60 @@ public final class Trail implements Moments.Listener, AutoCloseable {
 
     private static final int MOST_KEPT = 500;
     private static final int MOST_NAMED = 3;
+    private static final String NO_STEP = "no step of the application came after the fault";
 
-    /** @param kind the same for steps that differ only in numbers */
-    private record Step(
-            String actor, boolean isOfInstance, String text, String kind, boolean isEffect, RequestRole role) {
+    /** A request that came this often without any effect shows a loop. */
+    private static final int LEAST_REPEATS = 10;
 
-        boolean isRead() {
-            return role == RequestRole.READS;
+    /** Only a find needs the texts of a step, so they are made late. */
+    private record Step(Occurrence occurrence) {
+
+        String actor() {
+            return occurrence.who().orElse("a client");
         }
 
-        static Step of(Occurrence occurrence) {
-            String text = occurrence.describeWithoutActor();
-            return new Step(
-                    occurrence.who().orElse("a client"),
-                    occurrence.instance().isPresent(),
-                    text,
-                    occurrence.request().api()
-                            + Occurrence.general(
-                                    text.substring(occurrence.request().api().length())),
-                    occurrence.isEffect(),
-                    occurrence.role());
+        boolean isOfInstance() {
+            return occurrence.instance().isPresent();
+        }
+
+        boolean isEffect() {
+            return occurrence.isEffect();
+        }
+
+        boolean is(RequestRole role) {
+            return occurrence.role() == role;
+        }
+
+        boolean isRead() {
+            return is(RequestRole.READS);
+        }
+
+        String text() {
+            return occurrence.describeWithoutActor();
+        }
+
+        /** {@return the same text for steps that differ only in numbers} */
+        String kind() {
+            String api = occurrence.request().api();
+            return api + Occurrence.general(text().substring(api.length()));
+        }
+
+        Key key() {
+            return new Key(
+                    actor(), occurrence.request().api(), occurrence.request().subjects());
         }
     }
 
+    /** What a step has in common with its repetitions. */
+    private record Key(String actor, String api, Set<RequestSubject> subjects) {}
+
     private final Ambush fault;
     private final Deque<Step> before = new ArrayDeque<>();
+
+    /** The first step with each key after the fault. */
     private final List<Step> after = new ArrayList<>();
+
+    private final Map<Key, Integer> countsAfter = new HashMap<>();
     private long momentCount;
     private boolean isCut;
     private Runnable removal = () -> {};
@@ -73,15 +104,16 @@ public final class Trail implements Moments.Listener, AutoCloseable {
             return Optional.empty();
         }
         momentCount += occurrence.isOf(fault.aim().moment()) ? 1 : 0;
+        Step step = new Step(occurrence);
         if (fault.hit().isEmpty()) {
-            before.addFirst(Step.of(occurrence));
+            before.addFirst(step);
             if (before.size() > MOST_KEPT) {
                 before.removeLast();
             }
-        } else if (after.size() < MOST_KEPT) {
-            after.add(Step.of(occurrence));
-        } else {
+        } else if (after.size() == MOST_KEPT && !countsAfter.containsKey(step.key())) {
             isCut = true;
+        } else if (countsAfter.merge(step.key(), 1, Integer::sum) == 1) {
+            after.add(step);
         }
         return Optional.empty();
     }
@@ -101,41 +133,125 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         if (fault.hit().isEmpty()) {
             return List.of("unknown, because the first fault has not come");
         }
-        Step hit = Step.of(fault.hit().orElseThrow().occurrence());
-        // Without instances, the testkit does not know which clients belong together.
-        List<Step> earlier = before.stream()
+        List<String> facts = new ArrayList<>();
+        withheldAnswer()
+                .or(() -> hasStalled ? writesWithoutEffect() : Optional.empty())
+                .or(this::lastSteps)
+                .ifPresent(facts::add);
+        facts.addAll(nextSteps(hit().actor(), later()));
+        (hasStalled ? droppedSteps() : surplus(usualCount)).ifPresent(facts::add);
+        return facts;
+    }
+
+    /** {@return facts that complete the history's account of work that the application has left undone} */
+    public synchronized List<String> factsOfUndoneWork() {
+        if (fault.hit().isEmpty()) {
+            return List.of();
+        }
+        return Stream.of(writesWithoutEffect(), loop(), confirmation(), silence())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Step hit() {
+        return new Step(fault.hit().orElseThrow().occurrence());
+    }
+
+    /** {@return the steps before the fault, newest first} Without instances, the testkit does not know which clients belong together. */
+    private List<Step> earlier() {
+        Step hit = hit();
+        return before.stream()
                 .filter(step -> step.isOfInstance() == hit.isOfInstance()
                         && (!hit.isOfInstance() || step.actor().equals(hit.actor())))
                 .toList();
-        List<Step> later = after.stream()
-                .filter(step -> step.isOfInstance() == hit.isOfInstance())
+    }
+
+    private List<Step> later() {
+        return after.stream()
+                .filter(step -> step.isOfInstance() == hit().isOfInstance())
                 .toList();
-        List<String> facts = new ArrayList<>();
-        if (fault.hit().orElseThrow().isAnswerWithheld()) {
-            facts.add(
-                    "the server had served " + hit.text() + ", but " + hit.actor() + " did not get the answer in time");
-        } else if (!earlier.isEmpty()) {
-            List<String> last = new ArrayList<>(named(weighty(earlier), Step::text));
-            Collections.reverse(last);
-            facts.add("before the fault, " + (hit.isOfInstance() ? hit.actor() : "the application") + " had last done "
-                    + String.join(", ", last));
+    }
+
+    private String subject() {
+        return hit().isOfInstance() ? hit().actor() : "the application";
+    }
+
+    private Optional<String> withheldAnswer() {
+        return fault.hit()
+                .filter(Hit::isAnswerWithheld)
+                .map(known -> "the server had served " + hit().text() + ", but " + hit().actor()
+                        + " did not get the answer in time");
+    }
+
+    private Optional<String> lastSteps() {
+        return inOrder(weighty(earlier())).map(steps -> "before the fault, " + subject() + " had last done " + steps);
+    }
+
+    /** If an instance dies between a write and its effect, the write can mark work as done, or keep a lock. */
+    private Optional<String> writesWithoutEffect() {
+        if (!hit().isEffect() || !hit().isOfInstance() || hit().occurrence().side() != Hazard.Side.BEFORE) {
+            return Optional.empty();
         }
-        facts.addAll(nextSteps(hit.actor(), later));
-        if (!hit.isEffect() && !hasStalled && usualCount.isPresent() && momentCount > usualCount.getAsInt()) {
-            facts.add("the servers have served " + momentCount + " such requests, but only " + usualCount.getAsInt()
-                    + " without faults");
+        return inOrder(earlier().stream()
+                        .takeWhile(step -> !step.isEffect())
+                        .filter(step -> step.is(RequestRole.WRITES)))
+                .map(steps -> "when the fault came, " + subject() + " had already done " + steps
+                        + ", but not yet its next effect");
+    }
+
+    /** {@return the last steps of different kinds, oldest first} */
+    private static Optional<String> inOrder(Stream<Step> newestFirst) {
+        List<String> last = new ArrayList<>(named(newestFirst, Step::text));
+        Collections.reverse(last);
+        return last.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", last));
+    }
+
+    private Optional<String> loop() {
+        List<Step> later = later();
+        if (isCut || !hit().isEffect() || later.stream().anyMatch(Step::isEffect)) {
+            return Optional.empty();
         }
-        Set<String> laterKinds = later.stream().map(Step::kind).collect(Collectors.toSet());
+        return later.stream()
+                .filter(step -> countAfter(step) >= LEAST_REPEATS)
+                .findFirst()
+                .map(step -> "afterwards " + step.actor() + " sent " + step.text() + " " + countAfter(step)
+                        + " times, and had no effect");
+    }
+
+    private int countAfter(Step step) {
+        return countsAfter.getOrDefault(step.key(), 0);
+    }
+
+    /** An application that confirms its input after a failed send never gets this input again. */
+    private Optional<String> confirmation() {
+        return later().stream()
+                .filter(step -> hit().is(RequestRole.SENDS) && step.is(RequestRole.CONFIRMS))
+                .findFirst()
+                .map(step -> "after the fault came " + step.text() + " by " + step.actor());
+    }
+
+    private Optional<String> silence() {
+        return later().isEmpty() && !isCut ? Optional.of(NO_STEP) : Optional.empty();
+    }
+
+    private Optional<String> surplus(OptionalInt usualCount) {
+        return !hit().isEffect() && usualCount.isPresent() && momentCount > usualCount.getAsInt()
+                ? Optional.of("the servers have served " + momentCount + " such requests, but only "
+                        + usualCount.getAsInt() + " without faults")
+                : Optional.empty();
+    }
+
+    private Optional<String> droppedSteps() {
+        Set<String> laterKinds = later().stream().map(Step::kind).collect(Collectors.toSet());
         List<String> dropped = named(
-                earlier.stream()
+                earlier().stream()
                         .filter(step -> !step.isEffect()
-                                && (step.actor().equals(hit.actor()) || step.role() != RequestRole.SENDS)
+                                && (step.actor().equals(hit().actor()) || !step.is(RequestRole.SENDS))
                                 && !laterKinds.contains(step.kind())),
                 Step::kind);
-        if (hasStalled && !isCut && !later.isEmpty() && !dropped.isEmpty()) {
-            facts.add("these steps never came again: " + String.join(", ", dropped));
-        }
-        return facts;
+        return isCut || laterKinds.isEmpty() || dropped.isEmpty()
+                ? Optional.empty()
+                : Optional.of("these steps never came again: " + String.join(", ", dropped));
     }
 
     private static List<String> nextSteps(String actor, List<Step> later) {
@@ -155,7 +271,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
             facts.add(
                     (ofOthers.isEmpty() ? "then " : "only then ") + actor + " went on with " + String.join(", ", own));
         }
-        return facts.isEmpty() ? List.of("no step of the application came after the fault") : facts;
+        return facts.isEmpty() ? List.of(NO_STEP) : facts;
     }
 
     /** Clients read much that has no bearing on a failure, such as the config of an ensemble. */
