@@ -7,7 +7,12 @@ import io.embeddedcluster.world.junit.ExploreTest;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException;
 
-/** The worker deletes the znode of a job to claim the job. */
+/**
+ * The worker deletes the znode of a job to claim the job.
+ *
+ * @see <a href="https://github.com/googlearchive/firebase-work-queue/issues/3">googlearchive/firebase-work-queue#3</a>
+ *     The report differs: its queue is in Firebase, and it warns of the loss without an incident.
+ */
 class JobIsDeletedBeforeTheWork extends Coordinated {
 
     @ExploreTest
