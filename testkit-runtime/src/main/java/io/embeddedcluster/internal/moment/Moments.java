@@ -39,6 +39,9 @@ public final class Moments implements AutoCloseable {
         /** {@return what happens to the request or response; for an effect, the listener itself lets the thread wait} */
         Optional<Verdict> at(Occurrence occurrence);
 
+        /** A server has answered a write with nothing, as it does if a lock is taken. This is no moment. */
+        default void inVain(Occurrence write) {}
+
         /** As {@link EffectWatcher#judge}. */
         default List<Finding> judge(Supplier<List<Finding>> check) {
             return check.get();
@@ -166,6 +169,10 @@ public final class Moments implements AutoCloseable {
 
         private Optional<Verdict> ask(EdgeRequest request, Hazard.Side side) {
             RequestRole role = production.role(request.api());
+            if (request.isInVain() && !request.isFromNode() && role == RequestRole.WRITES) {
+                Occurrence write = occurrence(request, role, side);
+                listeners.forEach(listener -> listener.inVain(write));
+            }
             if (request.isFromNode()
                     || request.isInVain()
                     || role == RequestRole.NONE
@@ -175,7 +182,11 @@ public final class Moments implements AutoCloseable {
             if (!hasEffects && side == Hazard.Side.AFTER && role != RequestRole.CONFIRMS && role != RequestRole.READS) {
                 progress();
             }
-            return show(new Occurrence(
+            return show(occurrence(request, role, side));
+        }
+
+        private Occurrence occurrence(EdgeRequest request, RequestRole role, Hazard.Side side) {
+            return new Occurrence(
                     member,
                     node,
                     request,
@@ -183,7 +194,7 @@ public final class Moments implements AutoCloseable {
                     side,
                     applications.stream()
                             .flatMap(application -> application.behind(node, request.peer()).stream())
-                            .findFirst()));
+                            .findFirst());
         }
     }
 

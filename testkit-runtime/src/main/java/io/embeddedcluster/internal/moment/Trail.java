@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,9 @@ public final class Trail implements Moments.Listener, AutoCloseable {
 
     private static final int MOST_KEPT = 500;
     private static final int MOST_NAMED = 3;
-    private static final String NO_STEP = "no step of the application came after the fault";
+    private static final String NO_STEP = "the application made no progress after the fault";
 
-    /** A request that came this often without any effect shows a loop. */
+    /** A write that came this often in vain shows a loop. */
     private static final int LEAST_REPEATS = 10;
 
     /** Only a find needs the texts of a step, so they are made late. */
@@ -82,7 +83,11 @@ public final class Trail implements Moments.Listener, AutoCloseable {
     /** The first step with each key after the fault. */
     private final List<Step> after = new ArrayList<>();
 
-    private final Map<Key, Integer> countsAfter = new HashMap<>();
+    private final Set<Key> keysAfter = new HashSet<>();
+
+    /** How often each write after the fault has got an empty answer. */
+    private final Map<Key, Integer> inVainCounts = new HashMap<>();
+
     private long momentCount;
     private boolean isCut;
     private Runnable removal = () -> {};
@@ -110,12 +115,20 @@ public final class Trail implements Moments.Listener, AutoCloseable {
             if (before.size() > MOST_KEPT) {
                 before.removeLast();
             }
-        } else if (after.size() == MOST_KEPT && !countsAfter.containsKey(step.key())) {
+        } else if (after.size() == MOST_KEPT && !keysAfter.contains(step.key())) {
             isCut = true;
-        } else if (countsAfter.merge(step.key(), 1, Integer::sum) == 1) {
+        } else if (keysAfter.add(step.key())) {
             after.add(step);
         }
         return Optional.empty();
+    }
+
+    @Override
+    public synchronized void inVain(Occurrence write) {
+        Key key = new Step(write).key();
+        if (fault.hit().isPresent() && (inVainCounts.size() < MOST_KEPT || inVainCounts.containsKey(key))) {
+            inVainCounts.merge(key, 1, Integer::sum);
+        }
     }
 
     /** {@return whether a step has come after the fault} */
@@ -139,7 +152,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
                 .or(this::lastSteps)
                 .ifPresent(facts::add);
         facts.addAll(nextSteps(hit().actor(), later()));
-        (hasStalled ? droppedSteps() : surplus(usualCount)).ifPresent(facts::add);
+        (hasStalled ? loop().or(this::droppedSteps) : surplus(usualCount)).ifPresent(facts::add);
         return facts;
     }
 
@@ -148,7 +161,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         if (fault.hit().isEmpty()) {
             return List.of();
         }
-        return Stream.of(writesWithoutEffect(), loop(), confirmation(), silence())
+        return Stream.of(writesWithoutEffect(), loop(), afterSend())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -187,13 +200,13 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         return inOrder(weighty(earlier())).map(steps -> "before the fault, " + subject() + " had last done " + steps);
     }
 
-    /** If an instance dies between a write and its effect, the write can mark work as done, or keep a lock. */
+    /** If an instance dies between a write and its effect, the write can mark work as done. A write before the last message belongs to older work. */
     private Optional<String> writesWithoutEffect() {
         if (!hit().isEffect() || !hit().isOfInstance() || hit().occurrence().side() != Hazard.Side.BEFORE) {
             return Optional.empty();
         }
         return inOrder(earlier().stream()
-                        .takeWhile(step -> !step.isEffect())
+                        .takeWhile(step -> !step.isEffect() && !step.is(RequestRole.RECEIVES))
                         .filter(step -> step.is(RequestRole.WRITES)))
                 .map(steps -> "when the fault came, " + subject() + " had already done " + steps
                         + ", but not yet its next effect");
@@ -206,32 +219,31 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         return last.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", last));
     }
 
+    /** A write that has succeeded before the fault, and only fails afterwards, can be a lock that stays. */
     private Optional<String> loop() {
-        List<Step> later = later();
-        if (isCut || !hit().isEffect() || later.stream().anyMatch(Step::isEffect)) {
+        return earlier().stream()
+                .filter(step -> !isCut && !keysAfter.contains(step.key()) && inVainCount(step) >= LEAST_REPEATS)
+                .findFirst()
+                .map(step ->
+                        step.actor() + " had done " + step.text() + " before the fault, and afterwards repeated it "
+                                + inVainCount(step) + " times, always with an empty answer");
+    }
+
+    private int inVainCount(Step step) {
+        return inVainCounts.getOrDefault(step.key(), 0);
+    }
+
+    /** After a failed send, an application can stop. It can also confirm its input, and then never gets this input again. */
+    private Optional<String> afterSend() {
+        if (!hit().is(RequestRole.SENDS) || isCut) {
             return Optional.empty();
         }
-        return later.stream()
-                .filter(step -> countAfter(step) >= LEAST_REPEATS)
-                .findFirst()
-                .map(step -> "afterwards " + step.actor() + " sent " + step.text() + " " + countAfter(step)
-                        + " times, and had no effect");
-    }
-
-    private int countAfter(Step step) {
-        return countsAfter.getOrDefault(step.key(), 0);
-    }
-
-    /** An application that confirms its input after a failed send never gets this input again. */
-    private Optional<String> confirmation() {
-        return later().stream()
-                .filter(step -> hit().is(RequestRole.SENDS) && step.is(RequestRole.CONFIRMS))
-                .findFirst()
-                .map(step -> "after the fault came " + step.text() + " by " + step.actor());
-    }
-
-    private Optional<String> silence() {
-        return later().isEmpty() && !isCut ? Optional.of(NO_STEP) : Optional.empty();
+        return later().isEmpty()
+                ? Optional.of(NO_STEP)
+                : later().stream()
+                        .filter(step -> step.is(RequestRole.CONFIRMS))
+                        .findFirst()
+                        .map(step -> "after the fault came " + step.text() + " by " + step.actor());
     }
 
     private Optional<String> surplus(OptionalInt usualCount) {
