@@ -46,7 +46,8 @@ class RecordComesOnlyOnce extends Entry {
 
         ORDERS.forEach(order -> shop.send(new ProducerRecord<>("orders", order, order)));
 
-        world.await().until("all orders are billed", () -> table.size() == ORDERS.size());
+        world.await()
+                .until("all orders are billed", () -> table.size() == ORDERS.size() && billed.count() >= ORDERS.size());
         billed.check().happenedOnceFor("orders");
     }
 }
