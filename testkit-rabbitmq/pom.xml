@@ -14,7 +14,6 @@
   <description>A RabbitMQ cluster in the JVM of a test.</description>
 
   <properties>
-    <maven.deploy.skip>false</maven.deploy.skip>
     <module.name>io.embeddedcluster.rabbitmq</module.name>
   </properties>
 

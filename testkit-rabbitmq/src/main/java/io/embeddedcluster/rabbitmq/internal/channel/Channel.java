@@ -1,7 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.channel;
 
 import io.embeddedcluster.history.Outcome;
-import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
 import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.MethodId;
@@ -10,7 +9,6 @@ import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -257,24 +255,8 @@ public final class Channel {
         return deliveries.queueOfTag(tag);
     }
 
-    /**
-     * Closes the channel as if an acknowledgement had come too late, if the channel has an unacknowledged message of this queue.
-     *
-     * @return whether the channel has closed
-     */
-    public boolean timeOut(Predicate<QueueDefinition> queue) {
-        return isOpen() && deliveries.timeOut(queue);
-    }
-
-    /** {@return what the channel does at present} */
-    public ChannelView view() {
-        return new ChannelView(
-                number,
-                publishing.hasConfirms(),
-                publishing.isTransactional(),
-                publishing.unconfirmedCount(),
-                deliveries.count(),
-                consuming.prefetchCount(),
-                consuming.views());
+    /** {@return how many consumers the channel has} */
+    public int consumerCount() {
+        return consuming.count();
     }
 }

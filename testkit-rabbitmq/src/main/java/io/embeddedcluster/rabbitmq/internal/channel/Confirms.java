@@ -28,10 +28,6 @@ final class Confirms {
         this.whenLeft = whenLeft;
     }
 
-    int openCount() {
-        return open.size();
-    }
-
     void begin(Publication publication) {
         publication.number = ++lastNumber;
         open.add(lastNumber);

@@ -18,7 +18,6 @@ import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -55,19 +54,12 @@ final class Consuming {
         this.guard = channel.guard;
     }
 
-    int prefetchCount() {
-        return prefetchCount;
+    int count() {
+        return consumers.size();
     }
 
     Optional<String> replyAddress() {
         return Optional.ofNullable(replyConsumer).map(ReplyConsumer::address);
-    }
-
-    List<ChannelView.ConsumerView> views() {
-        return consumers.values().stream()
-                .map(each -> new ChannelView.ConsumerView(
-                        each.tag, each.link.queue().name(), each.subscription, each.arguments))
-                .toList();
     }
 
     private QueueLink readable(String queue) {
@@ -239,7 +231,7 @@ final class Consuming {
         private final String tag;
         private final QueueLink link;
         private final Subscription subscription;
-        private final Table arguments;
+
         private final OptionalLong timeoutMillis;
         private int unreportedUnits;
 
@@ -250,7 +242,7 @@ final class Consuming {
             this.tag = tag;
             this.link = link;
             this.subscription = subscription;
-            this.arguments = arguments;
+
             this.timeoutMillis = subscription.needsAck()
                     ? OptionalLong.of(arguments
                             .whole(QueueArguments.CONSUMER_TIMEOUT)

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +86,7 @@ final class Deliveries {
         timeoutMillis.ifPresent(limit -> add(new Unacked(
                 tag, link, delivery, limit, node.host().clock().millis() + Math.min(limit, Integer.MAX_VALUE))));
         String client = channel.owner.login().client();
-        node.watcher().delivered(link.queue(), delivery, client, timeoutMillis.isPresent());
+        node.watcher().delivered(link.queue(), delivery);
         return () -> {
             channel.write(method.apply(tag));
             node.watcher().left(link.queue(), delivery, client, timeoutMillis.isPresent());
@@ -129,14 +128,6 @@ final class Deliveries {
         if (timer != null) {
             timer.cancel();
         }
-    }
-
-    boolean timeOut(Predicate<QueueDefinition> queue) {
-        Optional<Unacked> oldest = unacked.values().stream()
-                .filter(each -> queue.test(each.link().queue()))
-                .findFirst();
-        oldest.ifPresent(this::timeOut);
-        return oldest.isPresent();
     }
 
     private void timeOut(Unacked late) {

@@ -7,7 +7,7 @@ import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import java.util.function.Consumer;
 
-/** A channel without a socket, for the management API and for definitions. So they meet the same rules and errors as any client. */
+/** A channel without a socket, for the queues with which a cluster starts. So they meet the same rules and errors as any client. */
 public final class DirectClient implements ChannelOwner {
 
     private final Login login;
@@ -29,11 +29,6 @@ public final class DirectClient implements ChannelOwner {
     public void send(Request request, Consumer<ServerMethod> receiver) {
         answers = receiver;
         channel.accept(request);
-    }
-
-    /** Gives all unacknowledged messages back after the earlier requests, and then runs a step. */
-    public void close(Runnable done) {
-        channel.drain(done);
     }
 
     @Override

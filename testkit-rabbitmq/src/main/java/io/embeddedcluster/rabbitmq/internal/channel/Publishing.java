@@ -48,10 +48,6 @@ final class Publishing {
         return uncommitted != null;
     }
 
-    int unconfirmedCount() {
-        return confirms == null ? 0 : confirms.openCount();
-    }
-
     void selectConfirms(Turn turn) {
         if (isTransactional()) {
             throw ReplyCode.PRECONDITION_FAILED.because("cannot switch from tx to confirm mode");

@@ -361,11 +361,4 @@ public final class ClientConnection implements StreamHandler {
     public List<Channel> channels() {
         return open == null ? List.of() : open.channels();
     }
-
-    /** {@return the connection at present; empty if it is not open} */
-    public Optional<ConnectionView> view() {
-        return Optional.ofNullable(open)
-                .filter(connection -> state != State.CLOSING)
-                .map(OpenConnection::view);
-    }
 }

@@ -58,7 +58,7 @@ final class OpenConnection implements ChannelOwner {
     private final Wire wire;
     private final Handshake.Agreement agreement;
     private final Outbox outbox;
-    private final long openedWallMillis;
+
     private final Map<Integer, Lane> lanes = new TreeMap<>();
     private long unfinishedBytes;
     private boolean isHeldByFault;
@@ -72,7 +72,6 @@ final class OpenConnection implements ChannelOwner {
         this.wire = wire;
         this.agreement = agreement;
         this.outbox = new Outbox(node.host(), wire.stream()::send, socket::reset);
-        this.openedWallMillis = node.host().clock().wallMillis();
     }
 
     int heartbeatSeconds() {
@@ -206,19 +205,6 @@ final class OpenConnection implements ChannelOwner {
         } else {
             done.run();
         }
-    }
-
-    ConnectionView view() {
-        return new ConnectionView(
-                node.self(),
-                login(),
-                wire.stream().peer(),
-                wire.stream().localAddress(),
-                agreement.client(),
-                agreement.limits(),
-                openedWallMillis,
-                isBlocked,
-                channels().stream().map(Channel::view).toList());
     }
 
     @Override

@@ -39,7 +39,7 @@ public interface MessageWatcher {
     void answered(long messageId, List<QueueDefinition> queues, Receipt receipt);
 
     /** A channel is about to send a delivery. */
-    void delivered(QueueDefinition queue, Delivery delivery, String client, boolean needsAck);
+    void delivered(QueueDefinition queue, Delivery delivery);
 
     /** The delivery that {@link #delivered} has reported has left the node. */
     void left(QueueDefinition queue, Delivery delivery, String client, boolean needsAck);

@@ -120,7 +120,7 @@ public final class QueueState {
             return null;
         }
         if (batch.number() != session.lastBatchNumber + 1) {
-            return batch.number() <= session.lastBatchNumber && !effects.keeps(Promise.STORE_ONCE) ? session : null;
+            return null;
         }
         session.lastBatchNumber++;
         session.forget(batch.seenCount());
@@ -406,5 +406,13 @@ public final class QueueState {
         queue.isFull = in.flag();
         queue.isDeleted = in.flag();
         return queue;
+    }
+
+    /** {@return the ids of all messages, with the dead letters that the queue keeps} */
+    public Set<Long> messageIds() {
+        Set<Long> ids = new TreeSet<>();
+        messages().forEach(stored -> ids.add(stored.message().id()));
+        transfers().forEach(transfer -> ids.add(transfer.stored().message().id()));
+        return ids;
     }
 }

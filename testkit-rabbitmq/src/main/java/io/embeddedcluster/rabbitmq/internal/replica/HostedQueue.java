@@ -99,10 +99,8 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
                     .mapToLong(Session::lastBatchNumber)
                     .sum();
             long last = Math.max(known.takenNumber, applied);
-            if (head.number() == last + 1
-                    ? submit(bytes)
-                    : head.number() <= last && !keeps(Promise.STORE_ONCE) && submit(bytes)) {
-                known.takenNumber = Math.max(last, head.number());
+            if (head.number() == last + 1 && submit(bytes)) {
+                known.takenNumber = head.number();
             }
         }
     }

@@ -1,0 +1,114 @@
+package io.embeddedcluster.rabbitmq;
+
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueKind;
+import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
+import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
+import io.embeddedcluster.rabbitmq.internal.wire.Table;
+import io.embeddedcluster.rabbitmq.internal.wire.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The settings of a cluster, which {@link #start()} starts. {@link RabbitCluster#builder()} makes a builder. Threading: one thread. */
+public final class RabbitClusterBuilder {
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
+
+    private final Map<String, String> config = new TreeMap<>();
+    private final List<ClientMethod.DeclareQueue> queues = new ArrayList<>();
+    private int nodeCount = 3;
+    private boolean hasHistory;
+    private long seed;
+
+    RabbitClusterBuilder() {}
+
+    /**
+     * Sets the number of nodes.
+     *
+     * @param count 1 to 7; 3 by default
+     */
+    public RabbitClusterBuilder nodes(int count) {
+        if (count < 1 || count > Ids.MOST_NODES) {
+            throw new IllegalArgumentException("nodes: " + count + " (expected: 1 to " + Ids.MOST_NODES + ")");
+        }
+        nodeCount = count;
+        return this;
+    }
+
+    /** Adds a quorum queue. */
+    public RabbitClusterBuilder queue(String name) {
+        return queue(name, QueueType.QUORUM, Map.of());
+    }
+
+    /**
+     * Adds a durable queue. The first queue begins on the first node, the second queue on the second node, and so on.
+     *
+     * @param arguments such as {@code x-max-length}; digits become a number, and {@code true} and {@code false} a boolean
+     */
+    public RabbitClusterBuilder queue(String name, QueueType type, Map<String, String> arguments) {
+        if (name.isEmpty() || Text.bytes(name).length > AmqpException.MOST_TEXT_BYTES) {
+            throw new IllegalArgumentException(
+                    "queue: \"" + name + "\" (expected: a name of 1 to " + AmqpException.MOST_TEXT_BYTES + " bytes)");
+        }
+        Map<String, FieldValue> fields = new TreeMap<>(Map.of(
+                QueueArguments.TYPE,
+                FieldValue.of(QueueKind.valueOf(type.name()).word())));
+        arguments.forEach(
+                (key, text) -> fields.put(key, key.startsWith("x-dead-letter-") ? FieldValue.of(text) : value(text)));
+        queues.add(new ClientMethod.DeclareQueue(name, false, true, false, false, false, new Table(fields)));
+        return this;
+    }
+
+    private static FieldValue value(String text) {
+        if (text.equals("true") || text.equals("false")) {
+            return new FieldValue.Flag(Boolean.parseBoolean(text));
+        }
+        return NUMBER.matcher(text).matches() ? FieldValue.of(Long.parseLong(text)) : FieldValue.of(text);
+    }
+
+    /**
+     * Sets a config of all nodes, with its name in {@code rabbitmq.conf}.
+     *
+     * @throws IllegalArgumentException if the nodes have no such config, or if it does not take the value
+     */
+    public RabbitClusterBuilder config(String name, String value) {
+        config.putAll(new RabbitConfig(Map.of(name, value)).explicit());
+        return this;
+    }
+
+    /** Decides whether the nodes record the {@linkplain RabbitCluster#history() history} of their clients from the start; false by default. */
+    public RabbitClusterBuilder history(boolean isRecorded) {
+        hasHistory = isRecorded;
+        return this;
+    }
+
+    /** Sets the seed of all random choices. By default, each start has another seed. */
+    public RabbitClusterBuilder seed(long seed) {
+        this.seed = seed;
+        return this;
+    }
+
+    /**
+     * Starts the nodes, and returns when they serve clients and have their queues.
+     *
+     * @throws IllegalArgumentException if RabbitMQ would refuse a queue
+     */
+    public RabbitCluster start() {
+        boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
+        RabbitEngine engine =
+                new RabbitEngine(new LiveNodes(LiveNodes.seedFor(seed)), nodeCount, new RabbitConfig(config), queues);
+        if (isRecorded) {
+            engine.history().start();
+        }
+        return new RabbitCluster(engine);
+    }
+}

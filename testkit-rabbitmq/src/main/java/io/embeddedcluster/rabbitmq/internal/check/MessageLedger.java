@@ -1,0 +1,258 @@
+package io.embeddedcluster.rabbitmq.internal.check;
+
+import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.queue.QueueEvent;
+import io.embeddedcluster.internal.queue.QueueLog;
+import io.embeddedcluster.rabbitmq.internal.message.Delivery;
+import io.embeddedcluster.rabbitmq.internal.message.Envelope;
+import io.embeddedcluster.rabbitmq.internal.message.MessageWatcher;
+import io.embeddedcluster.rabbitmq.internal.message.Removal;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** What has happened to the messages of all queues. It always runs, and also writes the events for the history if the history is on. */
+public final class MessageLedger implements MessageWatcher {
+
+    /** A message that has got its confirm, and has not left its queue. */
+    public record Owed(QueueDefinition queue, Envelope message) {
+
+        /** {@return the anomaly if the queue lacks this message} */
+        public Anomaly lost() {
+            return new Anomaly(
+                    "lost-message",
+                    QueueBook.name(message) + " was confirmed, but queue "
+                            + queue.name().label() + " no longer has it, and no consumer or limit has removed it");
+        }
+    }
+
+    private record Key(long queueId, long messageId) {}
+
+    private final QueueLog log;
+    private final Map<Long, QueueBook> books = new LinkedHashMap<>();
+    private final Set<Long> deletedIds = new TreeSet<>();
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private final List<Finding> allowed = new ArrayList<>();
+
+    /** The events of stored messages whose publishers wait for a confirm. */
+    private final Map<Key, QueueEvent> unconfirmed = new LinkedHashMap<>();
+
+    private long confirmedCount;
+
+    /** Begins without messages. */
+    public MessageLedger(QueueLog log) {
+        this.log = log;
+    }
+
+    private Optional<QueueBook> book(QueueDefinition queue) {
+        return Optional.ofNullable(books.get(queue.id()));
+    }
+
+    @Override
+    public synchronized void published(Envelope message, Publisher publisher, List<QueueDefinition> queues) {
+        for (QueueDefinition queue : queues) {
+            if (!deletedIds.contains(queue.id())) {
+                books.computeIfAbsent(queue.id(), id -> new QueueBook(queue))
+                        .entries
+                        .put(message.id(), new QueueBook.Entry(message, publisher));
+            }
+        }
+    }
+
+    @Override
+    public synchronized void unroutable(Envelope message, Publisher publisher) {
+        allow(
+                "unroutable-message",
+                () -> QueueBook.name(message) + " is lost: exchange \"" + message.exchange()
+                        + "\" has no queue for the key \"" + message.key() + "\", and the message was not mandatory",
+                message.exchange(),
+                publisher);
+    }
+
+    private void allow(String name, Supplier<String> story, String subject, Publisher publisher) {
+        if (allowed.size() < CheckResult.MAX_ANOMALIES) {
+            long micros = log.tick();
+            allowed.add(new Finding(
+                    name, Finding.Status.ALLOWED, story.get(), subject, publisher.client(), micros, micros, List.of()));
+        }
+    }
+
+    @Override
+    public synchronized void stored(QueueDefinition queue, Envelope message) {
+        QueueBook.Entry entry =
+                book(queue).map(book -> book.entries.get(message.id())).orElse(null);
+        if (entry == null || entry.isStored) {
+            return;
+        }
+        entry.isStored = true;
+        entry.message = message;
+        if (log.isOn()) {
+            QueueEvent sent = event(
+                    QueueEvent.Kind.SENT,
+                    queue,
+                    message,
+                    entry.publisher.client(),
+                    Map.of("body", RecordText.whole(message.content().body())));
+            if (entry.publisher.asksForConfirm()) {
+                Key key = new Key(queue.id(), message.id());
+                unconfirmed.put(key, sent);
+                log.begin(key, List.of(sent.with(sent.client(), QueueEvent.Answer.WAITING)));
+            } else {
+                log.add(sent);
+            }
+        }
+    }
+
+    private QueueEvent event(
+            QueueEvent.Kind kind, QueueDefinition queue, Envelope message, String client, Map<String, String> fields) {
+        return new QueueEvent(
+                kind,
+                queue.name().label(),
+                RecordText.of(message.content().body()),
+                fields,
+                "",
+                client,
+                QueueEvent.Answer.SENT,
+                log.tick());
+    }
+
+    @Override
+    public synchronized void answered(long messageId, List<QueueDefinition> queues, Receipt receipt) {
+        confirmedCount += receipt == Receipt.CONFIRMED ? 1 : 0;
+        for (QueueDefinition queue : queues) {
+            book(queue)
+                    .ifPresent(book -> book.entries.computeIfPresent(messageId, (id, entry) -> {
+                        entry.isConfirmed = receipt == Receipt.CONFIRMED;
+                        return entry.isConfirmed || entry.isStored ? entry : null;
+                    }));
+            Key key = new Key(queue.id(), messageId);
+            Optional.ofNullable(unconfirmed.remove(key))
+                    .ifPresent(sent -> log.end(
+                            key,
+                            List.of(
+                                    receipt == Receipt.CONFIRMED
+                                            ? sent
+                                            : sent.with(sent.client(), QueueEvent.Answer.LOST))));
+        }
+    }
+
+    @Override
+    public synchronized void delivered(QueueDefinition queue, Delivery delivery) {
+        book(queue)
+                .flatMap(book -> book.judge(delivery))
+                .filter(anomaly -> anomalies.size() < CheckResult.MAX_ANOMALIES)
+                .ifPresent(anomalies::add);
+    }
+
+    @Override
+    public void left(QueueDefinition queue, Delivery delivery, String client, boolean needsAck) {
+        if (log.isOn()) {
+            log.add(event(
+                    needsAck ? QueueEvent.Kind.DELIVERED : QueueEvent.Kind.TAKEN,
+                    queue,
+                    delivery.message(),
+                    client,
+                    Map.of()));
+        }
+    }
+
+    @Override
+    public void acknowledged(QueueDefinition queue, Envelope message, String client) {
+        if (log.isOn()) {
+            log.add(event(QueueEvent.Kind.ACKNOWLEDGED, queue, message, client, Map.of()));
+        }
+    }
+
+    @Override
+    public synchronized void removed(QueueDefinition queue, Envelope message, Removal reason, long nextDeliveryId) {
+        if (book(queue).map(book -> book.remove(message.id(), nextDeliveryId)).isPresent()
+                && reason != Removal.ACKNOWLEDGED
+                && log.isOn()) {
+            log.add(event(QueueEvent.Kind.DISCARDED, queue, message, "", Map.of()));
+        }
+    }
+
+    @Override
+    public synchronized void nodeStarted(int node) {
+        books.values().stream()
+                .map(book -> book.queue)
+                .filter(queue -> !queue.isDurable() && queue.home() == node)
+                .forEach(queue -> recovered(queue, Set.of()));
+    }
+
+    /** A confirmed persistent message of a durable queue stays in its book, so the check finds it missing. */
+    @Override
+    public synchronized void recovered(QueueDefinition queue, Set<Long> messageIds) {
+        book(queue).ifPresent(book -> {
+            book.forgetRemovals();
+            for (QueueBook.Entry entry : List.copyOf(book.entries.values())) {
+                String reason = !queue.isDurable()
+                        ? "the queue is not durable"
+                        : !entry.message.isPersistent()
+                                ? "the message is not persistent"
+                                : "no confirm had said that the message is on the disk";
+                boolean isPromised = queue.isDurable() && entry.message.isPersistent() && entry.isConfirmed;
+                if (entry.isStored && !isPromised && !messageIds.contains(entry.message.id())) {
+                    book.entries.remove(entry.message.id());
+                    allow(
+                            "lost-message",
+                            () -> QueueBook.name(entry.message) + " has vanished from queue "
+                                    + queue.name().label() + " when its node started again: " + reason,
+                            queue.name().label(),
+                            entry.publisher);
+                }
+            }
+        });
+    }
+
+    @Override
+    public synchronized void deleted(long queueId) {
+        books.remove(queueId);
+        deletedIds.add(queueId);
+    }
+
+    /** {@return the messages that the queues must have} */
+    public synchronized List<Owed> owed() {
+        return books.values().stream()
+                .flatMap(book -> book.entries.values().stream()
+                        .filter(entry -> entry.isConfirmed)
+                        .map(entry -> new Owed(book.queue, entry.message)))
+                .toList();
+    }
+
+    /** {@return whether a message has not left its queue since {@link #owed} has returned it} */
+    public synchronized boolean isStillOwed(Owed owed) {
+        return book(owed.queue())
+                .filter(book -> book.entries.containsKey(owed.message().id()))
+                .isPresent();
+    }
+
+    /** {@return the deliveries that have broken a rule} */
+    public synchronized List<Anomaly> anomalies() {
+        return List.copyOf(anomalies);
+    }
+
+    /** {@return the losses that RabbitMQ allows} */
+    public synchronized List<Finding> allowedLosses() {
+        return List.copyOf(allowed);
+    }
+
+    /** Forgets the losses that RabbitMQ allows. */
+    public synchronized void forgetAllowedLosses() {
+        allowed.clear();
+    }
+
+    /** {@return how many messages have got a confirm} */
+    public synchronized long confirmedCount() {
+        return confirmedCount;
+    }
+}

@@ -1,0 +1,110 @@
+package io.embeddedcluster.rabbitmq.internal.check;
+
+import io.embeddedcluster.check.Anomaly;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.rabbitmq.internal.message.Delivery;
+import io.embeddedcluster.rabbitmq.internal.message.Envelope;
+import io.embeddedcluster.rabbitmq.internal.message.MessageWatcher;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The messages of one queue that have not left it, and the last messages that have. Threading: under the lock of the ledger. */
+final class QueueBook {
+
+    private static final int MOST_REMEMBERED = 10_000;
+
+    /** One message of this queue. */
+    static final class Entry {
+        final MessageWatcher.Publisher publisher;
+        Envelope message;
+        boolean isStored;
+        boolean isConfirmed;
+
+        /** The delivery without the flag {@code redelivered}, or 0. */
+        long firstDeliveryId;
+
+        Entry(Envelope message, MessageWatcher.Publisher publisher) {
+            this.message = message;
+            this.publisher = publisher;
+        }
+    }
+
+    /** The messages that a queue must deliver in the order of their ids. */
+    private record Lane(long channelId, int priority) {}
+
+    private record Step(long messageId, long deliveryId, String name) {}
+
+    final QueueDefinition queue;
+    final Map<Long, Entry> entries = new LinkedHashMap<>();
+
+    /** For each message that has left, the id of the next delivery at that time. */
+    private final Map<Long, Long> removed = new LinkedHashMap<>();
+
+    private final Map<Lane, Step> lastSteps = new LinkedHashMap<>();
+
+    QueueBook(QueueDefinition queue) {
+        this.queue = queue;
+    }
+
+    static String name(Envelope message) {
+        return "message " + RecordText.quoted(RecordText.of(message.content().body()));
+    }
+
+    /** {@return the entry of a message that has left; null if another member has reported this before} */
+    @Nullable
+    Entry remove(long messageId, long nextDeliveryId) {
+        Entry entry = entries.remove(messageId);
+        if (entry != null) {
+            remember(removed, messageId, nextDeliveryId);
+        }
+        return entry;
+    }
+
+    /** A classic queue can bring back a message that has left just before a crash. */
+    void forgetRemovals() {
+        removed.clear();
+    }
+
+    private static <K, V> void remember(Map<K, V> map, K key, V value) {
+        map.put(key, value);
+        if (map.size() > MOST_REMEMBERED) {
+            map.remove(map.keySet().iterator().next());
+        }
+    }
+
+    /** {@return the rule that a delivery breaks} Deliveries can arrive late, so only their ids give their order. */
+    Optional<Anomaly> judge(Delivery delivery) {
+        Envelope message = delivery.message();
+        if (delivery.id() >= removed.getOrDefault(message.id(), Long.MAX_VALUE)) {
+            return anomaly("redelivered-message", message, "again, after the message had left the queue");
+        }
+        Entry entry = entries.get(message.id());
+        if (entry == null || delivery.isRedelivered()) {
+            return Optional.empty();
+        }
+        if (entry.firstDeliveryId != 0) {
+            return anomaly("duplicate-message", message, "twice without the flag redelivered");
+        }
+        entry.firstDeliveryId = delivery.id();
+        if (entry.publisher.id() == 0) {
+            return Optional.empty();
+        }
+        Lane lane = new Lane(entry.publisher.id(), message.priority());
+        Step last = lastSteps.get(lane);
+        remember(lastSteps, lane, new Step(message.id(), delivery.id(), entry.publisher.client()));
+        return last != null && (last.messageId() < message.id()) != (last.deliveryId() < delivery.id())
+                ? anomaly(
+                        "reordered-message",
+                        message,
+                        "and another message of the same channel of " + last.name() + " in the wrong order")
+                : Optional.empty();
+    }
+
+    private Optional<Anomaly> anomaly(String kind, Envelope message, String how) {
+        return Optional.of(
+                new Anomaly(kind, "queue " + queue.name().label() + " has delivered " + name(message) + " " + how));
+    }
+}

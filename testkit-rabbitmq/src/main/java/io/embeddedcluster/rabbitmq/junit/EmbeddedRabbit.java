@@ -1,0 +1,42 @@
+package io.embeddedcluster.rabbitmq.junit;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Gives a test class or method a running RabbitMQ cluster.
+ *
+ * <p>Methods and constructors can have parameters of these types: {@link io.embeddedcluster.rabbitmq.RabbitCluster}; and of amqp-client, {@code
+ * ConnectionFactory}, {@code Connection} and {@code Channel}. The clients come from your own project, with its version and the defaults of the
+ * client. They know all nodes, and are closed after the test.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+@ExtendWith(RabbitExtension.class)
+public @interface EmbeddedRabbit {
+
+    /** {@return the number of nodes, from 1 to 7} */
+    int nodes() default 3;
+
+    /** {@return the queues that exist before the test begins} */
+    RabbitQueue[] queues() default {};
+
+    /** {@return configs of all nodes, each as {@code key=value}, named as in {@code rabbitmq.conf}} */
+    String[] config() default {};
+
+    /** {@return whether the nodes record what their clients ask and are answered} */
+    boolean history() default false;
+
+    /** {@return the seed of all random choices; 0 for a random seed} */
+    long seed() default 0;
+
+    /** {@return how long the cluster lives} */
+    RabbitScope scope() default RabbitScope.CLASS;
+}

@@ -1,0 +1,93 @@
+package io.embeddedcluster.rabbitmq.junit;
+
+import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.internal.junit.ClusterDefaults;
+import io.embeddedcluster.internal.junit.ClusterSystem;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
+import io.embeddedcluster.internal.junit.InjectedResource;
+import io.embeddedcluster.internal.junit.InjectionPoint;
+import io.embeddedcluster.internal.junit.KeyValues;
+import io.embeddedcluster.internal.junit.Scope;
+import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
+import io.embeddedcluster.rabbitmq.RabbitCluster;
+import io.embeddedcluster.rabbitmq.RabbitClusterBuilder;
+import java.util.Set;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+/** Describes RabbitMQ to the part of the extension that all systems share. */
+final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster> {
+
+    private static final ConfigurationParameters PARAMETERS =
+            new ConfigurationParameters("embeddedrabbit", () -> Set.of(HistorySetting.NAME));
+
+    /** The cluster that an annotation asks for. Tests with an equal spec can share it. */
+    private record Spec(EmbeddedRabbit annotation, long seed, boolean hasHistory)
+            implements ClusterSpec<RabbitCluster> {
+
+        @Override
+        public RabbitCluster start() {
+            try {
+                RabbitClusterBuilder builder = RabbitCluster.builder()
+                        .nodes(annotation.nodes())
+                        .seed(seed)
+                        .history(hasHistory);
+                KeyValues.parse("config", annotation.config()).forEach(builder::config);
+                for (RabbitQueue queue : annotation.queues()) {
+                    builder.queue(queue.name(), queue.type(), KeyValues.parse("arguments", queue.arguments()));
+                }
+                return builder.start();
+            } catch (IllegalArgumentException e) {
+                throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);
+            }
+        }
+    }
+
+    @Override
+    public Class<EmbeddedRabbit> annotation() {
+        return EmbeddedRabbit.class;
+    }
+
+    @Override
+    public Class<RabbitResource> fieldAnnotation() {
+        return RabbitResource.class;
+    }
+
+    @Override
+    public Scope scope(EmbeddedRabbit annotation) {
+        return Scope.valueOf(annotation.scope().name());
+    }
+
+    @Override
+    public ClusterSpec<RabbitCluster> spec(EmbeddedRabbit annotation, ClusterDefaults defaults) {
+        return new Spec(
+                annotation,
+                annotation.seed() != 0 ? annotation.seed() : defaults.seed(),
+                HistorySetting.isOn(defaults.settings()) || annotation.history());
+    }
+
+    @Override
+    public Class<?> handleType() {
+        return RabbitCluster.class;
+    }
+
+    @Override
+    public ConfigurationParameters parameters() {
+        return PARAMETERS;
+    }
+
+    @Override
+    public Set<String> injectedTypes() {
+        return Set.of(
+                RabbitCluster.class.getName(),
+                "com.rabbitmq.client.ConnectionFactory",
+                "com.rabbitmq.client.Connection",
+                "com.rabbitmq.client.Channel");
+    }
+
+    @Override
+    public InjectedResource provide(RabbitCluster rabbit, InjectionPoint place) {
+        return place.type() == RabbitCluster.class
+                ? InjectedResource.lasting(rabbit)
+                : AmqpClients.provide(rabbit, place.type());
+    }
+}

@@ -1,0 +1,25 @@
+package io.embeddedcluster.rabbitmq;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import io.embeddedcluster.support.ModuleRules;
+
+class ArchitectureTest extends ModuleRules {
+
+    @Override
+    protected DescribedPredicate<JavaClass> nodeCode() {
+        return resideInAnyPackage(
+                "..internal.channel",
+                "..internal.cluster",
+                "..internal.connection",
+                "..internal.link",
+                "..internal.message",
+                "..internal.node",
+                "..internal.queue",
+                "..internal.replica",
+                "..internal.topology",
+                "..internal.wire");
+    }
+}
