@@ -10,6 +10,7 @@ import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import org.junit.jupiter.api.Test;
 
+// tag::first[]
 @EmbeddedRabbit(nodes = 3, queues = @RabbitQueue(name = "orders"))
 class OrdersSurviveNodeLossTest {
 
@@ -27,3 +28,4 @@ class OrdersSurviveNodeLossTest {
         rabbit.check();
     }
 }
+// end::first[]

@@ -161,7 +161,8 @@ class RabbitFaultsTest {
                 .queue("orders")
                 .once()
                 .reset();
-        catchThrowable(() -> consume(at(rabbit.node(2)), "orders", false));
+        // The reset can overtake the answer to the consumer's own request.
+        Throwable unusedReset = catchThrowable(() -> consume(at(rabbit.node(2)), "orders", false));
         Channel second = at(rabbit.node(3));
         second.basicAck(next(consume(second, "orders", false)).getEnvelope().getDeliveryTag(), false);
         assertThat(next(consume(at(rabbit.node(1)), "orders", false))
