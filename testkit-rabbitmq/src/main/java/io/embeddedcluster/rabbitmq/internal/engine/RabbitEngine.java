@@ -179,9 +179,12 @@ public final class RabbitEngine extends LiveEngine {
                         LEADER_LIMIT,
                         () -> reader.askLeader(queue, question),
                         Optional::isPresent)
-                .orElseThrow(() -> new EngineException("queue " + queue.name().label()
-                        + " has no leader (expected: a running majority of "
-                        + queue.members().stream().sorted().map(Ids::name).toList() + ")"));
+                .orElseThrow(() -> noLeader(queue));
+    }
+
+    private static EngineException noLeader(QueueDefinition queue) {
+        return new EngineException("queue " + queue.name().label() + " has no leader (expected: a running majority of "
+                + queue.members().stream().sorted().map(Ids::name).toList() + ")");
     }
 
     @Override
@@ -222,7 +225,7 @@ public final class RabbitEngine extends LiveEngine {
         history.ledger.owed().stream()
                 .collect(Collectors.groupingBy(MessageLedger.Owed::queue, LinkedHashMap::new, Collectors.toList()))
                 .forEach((queue, owed) -> {
-                    Set<Long> stored = askLeader(queue, QueueState::messageIds).answer();
+                    Set<Long> stored = storedIds(queue, owed);
                     owed.stream()
                             .filter(each -> !stored.contains(each.message().id()) && history.ledger.isStillOwed(each))
                             .forEach(each -> anomalies.add(each.lost()));
@@ -231,6 +234,19 @@ public final class RabbitEngine extends LiveEngine {
                 anomalies.stream().limit(CheckResult.MAX_ANOMALIES).toList(),
                 history.ledger.confirmedCount() + " confirmed messages");
         return FindingsResult.add(result, history.ledger.allowedLosses(), "RabbitMQ");
+    }
+
+    /** A queue that a client deletes meanwhile has no leader, and owes nothing. */
+    private Set<Long> storedIds(QueueDefinition queue, List<MessageLedger.Owed> owed) {
+        return Polling.ask(
+                        "a queue has a leader",
+                        LEADER_LIMIT,
+                        () -> owed.stream().anyMatch(history.ledger::isStillOwed)
+                                ? reader.askLeader(queue, QueueState::messageIds)
+                                        .map(QueueReader.Led::answer)
+                                : Optional.of(Set.<Long>of()),
+                        Optional::isPresent)
+                .orElseThrow(() -> noLeader(queue));
     }
 
     @Override

@@ -10,8 +10,6 @@ import io.embeddedcluster.rabbitmq.internal.queue.Stored;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
 import java.nio.ByteBuffer;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * A queue that lives on one node. A durable queue writes its persistent messages to a file.
@@ -59,14 +57,11 @@ final class ClassicQueue extends HostedQueue {
 
     @Override
     void start() {
-        Set<Long> ids = new TreeSet<>();
-        file.recover(stored -> {
-            state.recover(stored);
-            ids.add(stored.message().id());
+        file.recover(state::recover, () -> {
+            node.watcher().recovered(definition, state.messageIds());
+            isRunning = true;
+            leadershipChanged();
         });
-        node.watcher().recovered(definition, ids);
-        isRunning = true;
-        leadershipChanged();
     }
 
     @Override

@@ -57,17 +57,27 @@ final class QueueFile {
         return node.host().disk().open(name);
     }
 
-    /** Passes on the messages of an earlier run, oldest first. */
-    void recover(Consumer<Stored> found) {
-        if (node.host().disk().exists(name)) {
-            onDisk(() -> {
-                Map<Long, Stored> byPosition = new TreeMap<>();
-                boolean wasClosed = read(byPosition);
-                byPosition.values().forEach(stored -> found.accept(wasClosed ? stored : stored.returned()));
-                rewrite(messages.get());
-                syncWritten(() -> {});
-            });
+    /**
+     * Passes on the messages of an earlier run, oldest first.
+     *
+     * @param done runs when the disk no longer says that the file is complete. Otherwise a power loss could hide a delivery
+     */
+    void recover(Consumer<Stored> found, Runnable done) {
+        if (!node.host().disk().exists(name)) {
+            done.run();
+            return;
         }
+        onDisk(() -> {
+            Map<Long, Stored> byPosition = new TreeMap<>();
+            boolean wasClosed = read(byPosition);
+            byPosition.values().forEach(stored -> found.accept(wasClosed ? stored : stored.returned()));
+            rewrite(messages.get());
+            syncWritten(() -> {
+                if (!isClosed) {
+                    done.run();
+                }
+            });
+        });
     }
 
     /** A power loss can tear the last piece. No confirm has depended on this piece. */

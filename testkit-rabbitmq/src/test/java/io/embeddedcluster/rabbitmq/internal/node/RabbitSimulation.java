@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three nodes with a client each, under kills, power losses, pauses, splits and a network that loses and reorders the messages of Raft. */
+/** Three nodes with a client each, under kills, shutdowns, power losses, pauses, splits and a network that loses and reorders the messages of Raft. */
 final class RabbitSimulation {
 
     private static final int NODE_COUNT = 3;
@@ -95,7 +95,12 @@ final class RabbitSimulation {
 
     private Runnable disturb(int number) {
         SimulatedMachine machine = world.machine(Ids.name(number));
-        int kind = random.nextInt(5);
+        int kind = random.nextInt(6);
+        if (kind == 5) {
+            nodes.get(number).queues().shutdown();
+            machine.end();
+            return () -> boot(number);
+        }
         if (kind < 2) {
             (kind == 0 ? (Runnable) machine::crash : (Runnable) machine::powerLoss).run();
             return () -> boot(number);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.internal.host.simulated.SeedRange;
 import io.embeddedcluster.rabbitmq.internal.message.Promise;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -31,6 +33,7 @@ class RabbitSimulationTest {
 
     @Test
     @Tag("seeds")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void confirmedMessagesSurviveAllSeeds() {
         SeedRange.of("rabbit.seeds", 0, 2_000).forEachInParallel(RabbitSimulationTest::keepsItsPromises);
     }
