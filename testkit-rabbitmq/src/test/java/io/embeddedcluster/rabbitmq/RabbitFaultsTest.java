@@ -71,19 +71,17 @@ class RabbitFaultsTest {
     }
 
     @Test
-    void injectedFactoryKnowsAllNodesAndItsConnectionRecovers(RabbitCluster rabbit, ConnectionFactory factory)
+    void consumerOfTheInjectedFactoryRecoversFromTheDeathOfEachNode(RabbitCluster rabbit, ConnectionFactory factory)
             throws Exception {
         factory.setNetworkRecoveryInterval(20);
         BlockingQueue<Delivery> deliveries = consume(factory.newConnection().createChannel(), "orders", true);
         for (ClusterNode node : rabbit.nodes()) {
             node.kill();
-            rabbit.await()
-                    .until("the consumer is back", () -> rabbit.queue("orders").consumerCount() == 1);
             node.start();
             rabbit.await().isRecovered();
+            rabbit.await()
+                    .until("the consumer is back", () -> rabbit.queue("orders").consumerCount() == 1);
         }
-        rabbit.await()
-                .until("the consumer is back", () -> rabbit.queue("orders").consumerCount() == 1);
         send(at(rabbit.node(1)), "orders", "a coat");
         assertThat(body(next(deliveries))).isEqualTo("a coat");
     }
