@@ -111,8 +111,9 @@ class ExploreCommandTest {
                 .contains(
                         "the count is :2. Found in run 3",
                         "\nFault: just after INCR of key count (call 1), ",
-                        "\n--fault \"lose-answer at INCR of key count, call 1\"\n",
-                        "  passed: lose-request [1]");
+                        "\n--fault \"lose-answer at INCR of key count, call 1\"\n")
+                // A silence of some seconds raises a suspicion, and no test may assert an upper bound on real time.
+                .containsPattern("  (passed|failed, but not again): lose-request \\[1]");
         assertThat(program(List.of("merge", folder.toString()))).satisfies(merged -> {
             assertThat(merged.status()).isOne();
             assertThat(merged.output()).contains("\nFind: the command ended with status 1");
