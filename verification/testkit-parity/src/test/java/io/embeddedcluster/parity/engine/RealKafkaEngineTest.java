@@ -209,6 +209,10 @@ class RealKafkaEngineTest {
         cluster.await().topic("hasty").isFullyInSync();
         Effects<String> shipped = world.effects("shipped");
         producer.send(new ProducerRecord<>("hasty", "a coat")).get();
+        cluster.await()
+                .until(
+                        "all replicas have the first record",
+                        () -> !cluster.records("hasty").isEmpty());
         shipped.add("a coat");
         Broker leader = cluster.leaderOf("hasty", 0);
         Fault split = cluster.faults()
