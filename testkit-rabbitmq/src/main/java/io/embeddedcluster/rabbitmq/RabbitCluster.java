@@ -8,22 +8,22 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.hazard.Production;
-import io.embeddedcluster.internal.history.RecordText;
-import io.embeddedcluster.rabbitmq.internal.engine.QueueReader;
+import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.hazard.RabbitProduction;
-import io.embeddedcluster.rabbitmq.internal.queue.QueueState;
-import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.TrustedCertificate;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * A running RabbitMQ cluster in this JVM. Clients of AMQP 0-9-1 connect over TCP on the loopback address.
  *
- * <p>The questions about a queue mean the default virtual host, and wait some seconds if the queue is electing a leader. They throw an {@link
+ * <p>The questions about a queue mean the default virtual host, unless they name another one. They wait some seconds if the queue is electing a leader. They throw an {@link
  * IllegalArgumentException} if no running node knows the queue, and an {@link IllegalStateException} if the queue has no leader.
  *
  * <p>Threading: any thread.
@@ -54,6 +54,28 @@ public final class RabbitCluster implements RunningCluster {
     /** {@return the addresses of all nodes, as {@code host:port,host:port}} */
     public String addresses() {
         return nodes().stream().map(ClusterNode::address).collect(Collectors.joining(","));
+    }
+
+    /** {@return the address of the first node's management API, as in {@code http://127.0.0.1:40123}; the paths begin with {@code /api/}} */
+    public String managementUrl() {
+        return managementUrl(node(1));
+    }
+
+    /**
+     * Returns the address of a node's management API. The API answers only while its node runs.
+     *
+     * @throws IllegalArgumentException if the node is not a node of this cluster
+     */
+    public String managementUrl(ClusterNode node) {
+        engine.requireOpen();
+        FaultInjector.requireAmong(nodes(), node);
+        InetSocketAddress address = engine.management(node.id());
+        return "http://" + address.getHostString() + ":" + address.getPort();
+    }
+
+    /** {@return the certificate that clients must trust; empty if the nodes do not use TLS} */
+    public Optional<TrustedCertificate> trustedCertificate() {
+        return engine.trustedCertificate();
     }
 
     /** {@return the config {@code default_user}; {@code guest} by default} */
@@ -91,33 +113,30 @@ public final class RabbitCluster implements RunningCluster {
 
     /** {@return the numbers, the leader and the members of a queue} */
     public QueueView queue(String name) {
-        QueueDefinition queue = definition(name);
-        QueueReader.Led<List<Integer>> counts =
-                engine.askLeader(queue, state -> List.of(state.readyCount(), state.heldCount(), state.consumerCount()));
+        return queue(virtualHost(), name);
+    }
+
+    /** {@return the numbers, the leader and the members of a queue of any virtual host} */
+    public QueueView queue(String virtualHost, String name) {
+        engine.requireOpen();
+        QueueFacts facts = engine.queue(Resource.queue(virtualHost, name));
         return new QueueView(
-                counts.answer().get(0),
-                counts.answer().get(1),
-                counts.answer().get(2),
-                node(counts.leader()),
-                queue.members().stream().sorted().map(this::node).toList());
+                facts.readyCount(),
+                facts.unacknowledgedCount(),
+                facts.consumerCount(),
+                node(facts.leader()),
+                facts.members().stream().map(this::node).toList());
     }
 
     /** {@return the bodies of the messages in a queue as UTF-8: first the unacknowledged messages, and then the ready messages in their order} */
     public List<String> messages(String queue) {
-        return engine.askLeader(definition(queue), QueueState::messages).answer().stream()
-                .map(stored -> RecordText.whole(stored.message().content().body()))
-                .toList();
+        return messages(virtualHost(), queue);
     }
 
-    private QueueDefinition definition(String name) {
+    /** {@return the bodies of the messages in a queue of any virtual host, as {@link #messages(String)} lists them} */
+    public List<String> messages(String virtualHost, String queue) {
         engine.requireOpen();
-        return engine.reader()
-                .find(Resource.queue(virtualHost(), name))
-                .orElseThrow(() ->
-                        new IllegalArgumentException("queue: " + name + " (expected: one that a running node knows: "
-                                + engine.reader().queues().stream()
-                                        .map(queue -> queue.name().label())
-                                        .toList() + ")"));
+        return engine.messages(Resource.queue(virtualHost, queue));
     }
 
     @Override

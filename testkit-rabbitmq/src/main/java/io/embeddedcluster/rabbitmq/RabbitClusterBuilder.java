@@ -4,7 +4,11 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
-import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
+import io.embeddedcluster.rabbitmq.internal.engine.ClusterPlan;
+import io.embeddedcluster.rabbitmq.internal.engine.DefinitionsFile;
+import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
+import io.embeddedcluster.rabbitmq.internal.engine.NodesEngine;
+import io.embeddedcluster.rabbitmq.internal.real.RealEngines;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueKind;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
@@ -15,17 +19,25 @@ import io.embeddedcluster.rabbitmq.internal.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The settings of a cluster, which {@link #start()} starts. {@link RabbitCluster#builder()} makes a builder. Threading: one thread. */
 public final class RabbitClusterBuilder {
 
+    private static final int MOST_PORT = 65_535;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
 
     private final Map<String, String> config = new TreeMap<>();
     private final List<ClientMethod.DeclareQueue> queues = new ArrayList<>();
     private int nodeCount = 3;
+    private Optional<String> definitions = Optional.empty();
+    private boolean hasTls;
+    private int port;
+    private int httpPort;
+    private Optional<String> engine = Optional.empty();
+    private Map<String, String> defaultSettings = Map.of();
     private boolean hasHistory;
     private long seed;
 
@@ -85,6 +97,67 @@ public final class RabbitClusterBuilder {
         return this;
     }
 
+    /**
+     * Imports a file that RabbitMQ has exported, before the cluster declares its {@linkplain #queue(String) queues}. The default user stays.
+     *
+     * @param location a resource of the class path, or else the path of a file
+     * @throws IllegalArgumentException if there is no such resource or file
+     */
+    public RabbitClusterBuilder definitions(String location) {
+        definitions = Optional.of(DefinitionsFile.read(location));
+        return this;
+    }
+
+    /** Decides whether clients of AMQP must use TLS; false by default. They must trust the {@link RabbitCluster#trustedCertificate()}. */
+    public RabbitClusterBuilder tls(boolean isRequired) {
+        hasTls = isRequired;
+        return this;
+    }
+
+    /**
+     * Fixes the AMQP port of the first node, for programs that cannot be told an address.
+     *
+     * @param port 0 for any free port, which is the default
+     */
+    public RabbitClusterBuilder port(int port) {
+        this.port = requirePort("port", port);
+        return this;
+    }
+
+    /**
+     * Fixes the port of the first node's management API.
+     *
+     * @param port 0 for any free port, which is the default
+     */
+    public RabbitClusterBuilder httpPort(int port) {
+        httpPort = requirePort("httpPort", port);
+        return this;
+    }
+
+    private static int requirePort(String name, int port) {
+        if (port < 0 || port > MOST_PORT) {
+            throw new IllegalArgumentException(name + ": " + port + " (expected: 0 to " + MOST_PORT + ")");
+        }
+        return port;
+    }
+
+    /**
+     * Selects which nodes run. By default, the setting {@code embeddedrabbit.engine} decides.
+     *
+     * @param name {@code embedded} for the nodes of the testkit, or {@code rabbitmq} for processes of {@code rabbitmq-server}
+     * @throws IllegalArgumentException if there is no such engine
+     */
+    public RabbitClusterBuilder engine(String name) {
+        engine = Optional.of(EngineChoice.require("engine", name));
+        return this;
+    }
+
+    /** Sets the settings of a run, such as {@code embeddedrabbit.engine}. System properties and environment variables supply the other settings. */
+    public RabbitClusterBuilder defaultSettings(Map<String, String> settings) {
+        defaultSettings = Map.copyOf(settings);
+        return this;
+    }
+
     /** Decides whether the nodes record the {@linkplain RabbitCluster#history() history} of their clients from the start; false by default. */
     public RabbitClusterBuilder history(boolean isRecorded) {
         hasHistory = isRecorded;
@@ -100,15 +173,24 @@ public final class RabbitClusterBuilder {
     /**
      * Starts the nodes, and returns when they serve clients and have their queues.
      *
-     * @throws IllegalArgumentException if RabbitMQ would refuse a queue
+     * @throws IllegalArgumentException if RabbitMQ would refuse a queue or the definitions, or if the engine cannot record a history
+     * @throws IllegalStateException if a fixed port is taken, or if the machine lacks the program of the engine {@code rabbitmq}
      */
     public RabbitCluster start() {
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
-        RabbitEngine engine =
-                new RabbitEngine(new LiveNodes(LiveNodes.seedFor(seed)), nodeCount, new RabbitConfig(config), queues);
-        if (isRecorded) {
-            engine.history().start();
+        ClusterPlan plan =
+                new ClusterPlan(nodeCount, new RabbitConfig(config), queues, definitions, hasTls, port, httpPort);
+        if (engine.orElseGet(() -> EngineChoice.of(defaultSettings)).equals(EngineChoice.REAL)) {
+            if (isRecorded) {
+                throw new IllegalArgumentException(
+                        "history: true with the engine rabbitmq (expected: the engine embedded, which alone has it)");
+            }
+            return new RabbitCluster(RealEngines.start(plan, seed, defaultSettings));
         }
-        return new RabbitCluster(engine);
+        NodesEngine nodes = new NodesEngine(new LiveNodes(LiveNodes.seedFor(seed)), plan);
+        if (isRecorded) {
+            nodes.history().start();
+        }
+        return new RabbitCluster(nodes);
     }
 }

@@ -49,6 +49,10 @@ final class AmqpClients {
             setUsername(rabbit.user());
             setPassword(rabbit.password());
             setVirtualHost(rabbit.virtualHost());
+            rabbit.trustedCertificate().ifPresent(certificate -> {
+                useSslProtocol(certificate.sslContext());
+                enableHostnameVerification();
+            });
         }
 
         @Override

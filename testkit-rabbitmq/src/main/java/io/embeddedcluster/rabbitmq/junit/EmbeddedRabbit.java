@@ -28,11 +28,23 @@ public @interface EmbeddedRabbit {
     /** {@return the queues that exist before the test begins} */
     RabbitQueue[] queues() default {};
 
+    /** {@return a file that RabbitMQ has exported, as a resource of the class path or as a path; the nodes import it before they declare the queues} */
+    String definitions() default "";
+
+    /** {@return whether clients must use TLS; injected clients trust the nodes} */
+    boolean tls() default false;
+
     /** {@return configs of all nodes, each as {@code key=value}, named as in {@code rabbitmq.conf}} */
     String[] config() default {};
 
     /** {@return whether the nodes record what their clients ask and are answered} */
     boolean history() default false;
+
+    /**
+     * {@return which nodes run: {@code embedded} for the nodes of the testkit, or {@code rabbitmq} for processes of {@code rabbitmq-server}}
+     * By default, the setting {@code embeddedrabbit.engine} decides. If the machine lacks the program, JUnit skips the test.
+     */
+    String engine() default "";
 
     /** {@return the seed of all random choices; 0 for a random seed} */
     long seed() default 0;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.junit;
 
+import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterSystem;
@@ -11,17 +12,20 @@ import io.embeddedcluster.internal.junit.Scope;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitClusterBuilder;
+import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.opentest4j.TestAbortedException;
 
 /** Describes RabbitMQ to the part of the extension that all systems share. */
 final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster> {
 
-    private static final ConfigurationParameters PARAMETERS =
-            new ConfigurationParameters("embeddedrabbit", () -> Set.of(HistorySetting.NAME));
+    private static final ConfigurationParameters PARAMETERS = new ConfigurationParameters(
+            "embeddedrabbit", () -> Set.of(HistorySetting.NAME, EngineChoice.ENGINE, EngineChoice.SERVER));
 
     /** The cluster that an annotation asks for. Tests with an equal spec can share it. */
-    private record Spec(EmbeddedRabbit annotation, long seed, boolean hasHistory)
+    private record Spec(EmbeddedRabbit annotation, long seed, boolean hasHistory, Map<String, String> settings)
             implements ClusterSpec<RabbitCluster> {
 
         @Override
@@ -30,12 +34,22 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
                 RabbitClusterBuilder builder = RabbitCluster.builder()
                         .nodes(annotation.nodes())
                         .seed(seed)
-                        .history(hasHistory);
+                        .history(hasHistory)
+                        .tls(annotation.tls())
+                        .defaultSettings(settings);
+                if (!annotation.engine().isEmpty()) {
+                    builder.engine(annotation.engine());
+                }
+                if (!annotation.definitions().isEmpty()) {
+                    builder.definitions(annotation.definitions());
+                }
                 KeyValues.parse("config", annotation.config()).forEach(builder::config);
                 for (RabbitQueue queue : annotation.queues()) {
                     builder.queue(queue.name(), queue.type(), KeyValues.parse("arguments", queue.arguments()));
                 }
                 return builder.start();
+            } catch (EngineUnavailableException e) {
+                throw new TestAbortedException("engine rabbitmq: " + e.getMessage(), e);
             } catch (IllegalArgumentException e) {
                 throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);
             }
@@ -62,7 +76,8 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
         return new Spec(
                 annotation,
                 annotation.seed() != 0 ? annotation.seed() : defaults.seed(),
-                HistorySetting.isOn(defaults.settings()) || annotation.history());
+                HistorySetting.isOn(defaults.settings()) || annotation.history(),
+                defaults.settings());
     }
 
     @Override

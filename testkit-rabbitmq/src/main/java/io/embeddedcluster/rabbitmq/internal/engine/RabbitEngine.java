@@ -1,279 +1,114 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
-import io.embeddedcluster.check.Anomaly;
-import io.embeddedcluster.check.CheckResult;
-import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.effect.MessageSources;
-import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Disturbance;
-import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.FindingsResult;
-import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
-import io.embeddedcluster.internal.queue.QueueCheck;
-import io.embeddedcluster.rabbitmq.internal.channel.DirectClient;
-import io.embeddedcluster.rabbitmq.internal.channel.Request;
-import io.embeddedcluster.rabbitmq.internal.check.MessageLedger;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.live.TlsPolicy;
+import io.embeddedcluster.internal.host.live.TrustStoreFile;
 import io.embeddedcluster.rabbitmq.internal.cluster.Alarm;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
-import io.embeddedcluster.rabbitmq.internal.cluster.NodeSetup;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.message.Promise;
-import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
-import io.embeddedcluster.rabbitmq.internal.queue.QueueState;
-import io.embeddedcluster.rabbitmq.internal.replica.HostedQueue;
-import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
-import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
-import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import io.embeddedcluster.rabbitmq.internal.topology.Resource;
+import io.embeddedcluster.world.TrustedCertificate;
+import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** Runs a cluster of our own nodes. */
-public final class RabbitEngine extends LiveEngine {
-
-    /** How long a question waits for the election of a leader. */
-    private static final Duration LEADER_LIMIT = Duration.ofSeconds(10);
+/** Runs a RabbitMQ cluster: our own nodes, or real nodes. Threading: any thread but an event loop. */
+public abstract class RabbitEngine extends LiveEngine {
 
     private final LiveNodes live;
-    private final RabbitConfig config;
-    private final List<NodeSlot<RabbitNode>> slots = new ArrayList<>();
-    private final List<NodeControl> nodes = new ArrayList<>();
-    private final List<List<Alarm>> raisedAlarms = new ArrayList<>();
-    private final Map<Promise, AtomicLong> brokenPromises = new ConcurrentHashMap<>();
-    private final QueueReader reader = new QueueReader(slots);
-    private final RabbitHistory history;
+    private final ClusterPlan plan;
+    private final Optional<TrustStoreFile> trustStore;
+    private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
 
-    /**
-     * Starts the nodes, and declares queues through one node after the other.
-     *
-     * @throws IllegalArgumentException if a node refuses a queue
-     */
-    public RabbitEngine(LiveNodes live, int nodeCount, RabbitConfig config, List<ClientMethod.DeclareQueue> queues) {
+    /** Makes an engine without nodes. */
+    protected RabbitEngine(LiveNodes live, ClusterPlan plan) {
         super(live);
         this.live = live;
-        this.config = config;
-        this.history = new RabbitHistory(live, reader);
-        try {
-            IntStream.rangeClosed(1, nodeCount).forEach(number -> add(number, nodeCount));
-            // The first node begins the election and the connections, so it starts last.
-            IntStream.range(0, nodeCount)
-                    .forEach(index -> slots.get(nodeCount - 1 - index).start());
-            live.await("all nodes serve clients", this::hasRecovered);
-            IntStream.range(0, queues.size())
-                    .forEach(index -> declare(slots.get(index % nodeCount), queues.get(index)));
-            live.await(
-                    "all nodes know the leaders of the queues",
-                    () -> reader.askAll(node -> node.topology().queues().size()).stream()
-                                            .distinct()
-                                            .count()
-                                    == 1
-                            && hasRecovered());
-        } catch (RuntimeException failure) {
-            closeNodes();
-            throw failure;
+        this.plan = plan;
+        this.trustStore = plan.hasTls() ? Optional.of(TrustStoreFile.write(live.authority())) : Optional.empty();
+    }
+
+    /** Adds the next node, with its port and its certificate. The node is down until its slot starts it. */
+    protected final <P extends NodeProgram> NodeSlot<P> addNode(Function<Host, P> program) {
+        int number = nodes.size() + 1;
+        NodeSlot<P> slot = live.add(
+                Ids.name(number),
+                number == 1 ? plan.firstPort() : 0,
+                new DiskPolicy(DiskSpace.unlimited(), true),
+                program);
+        if (plan.hasTls()) {
+            slot.useTls(0, TlsPolicy.REQUIRED);
         }
-        live.markUp();
+        nodes.add(control(number, slot));
+        return slot;
     }
 
-    private void add(int number, int nodeCount) {
-        List<Alarm> alarms = new CopyOnWriteArrayList<>();
-        raisedAlarms.add(alarms);
-        NodeSetup setup = new NodeSetup(
-                number,
-                nodeCount,
-                config,
-                history.ledger,
-                this::keeps,
-                () -> Set.copyOf(alarms),
-                history.operations,
-                reason -> slots.get(number - 1).endNow(false, reason));
-        slots.add(live.add(
-                Ids.name(number), 0, new DiskPolicy(DiskSpace.unlimited(), true), host -> new RabbitNode(host, setup)));
-        nodes.add(new SlotControl(number, slots.get(number - 1)));
-    }
-
-    private void declare(NodeSlot<RabbitNode> slot, ClientMethod.DeclareQueue queue) {
-        AtomicReference<@Nullable ServerMethod> answer = new AtomicReference<>();
-        slot.ask("declare a queue", node -> {
-            new DirectClient(node.broker(), config.user(), config.virtualHost(), true)
-                    .send(new Request(queue), answer::set);
-            return true;
-        });
-        live.await("queue " + queue.queue() + " exists", () -> answer.get() != null);
-        if (answer.get() instanceof ServerMethod.Close refusal) {
-            throw new IllegalArgumentException(
-                    "queue " + queue.queue() + ": " + refusal.error().detail());
-        }
-    }
-
-    private boolean keeps(Promise promise) {
-        AtomicLong brokenCount = brokenPromises.get(promise);
-        return brokenCount == null || brokenCount.incrementAndGet() == 0;
-    }
-
-    /** Lets all nodes break a promise. */
-    public Disturbance plant(Promise promise) {
-        AtomicLong count = new AtomicLong();
-        if (brokenPromises.putIfAbsent(promise, count) != null) {
-            throw new IllegalStateException("the bug is planted already");
-        }
-        return Disturbance.of(count::get, () -> brokenPromises.remove(promise));
-    }
-
-    /** Raises an alarm at the node with this number. */
-    public Disturbance raise(int node, Alarm alarm) {
-        raisedAlarms.get(node - 1).add(alarm);
-        checkAlarms(node);
-        return Disturbance.of(() -> 1, () -> {
-            raisedAlarms.get(node - 1).remove(alarm);
-            checkAlarms(node);
-        });
-    }
-
-    private void checkAlarms(int number) {
-        slots.get(number - 1).ask("check its alarms", node -> {
-            node.checkAlarms();
-            return true;
-        });
-    }
-
-    /** {@return the settings of the nodes} */
-    public RabbitConfig config() {
-        return config;
-    }
-
-    /** {@return what asks the nodes} */
-    public QueueReader reader() {
-        return reader;
-    }
-
-    /**
-     * Asks the leader of a queue, and waits for an election if necessary.
-     *
-     * @throws EngineException if the queue has no leader after some seconds
-     */
-    public <T> QueueReader.Led<T> askLeader(QueueDefinition queue, Function<QueueState, T> question) {
-        return Polling.ask(
-                        "a queue has a leader",
-                        LEADER_LIMIT,
-                        () -> reader.askLeader(queue, question),
-                        Optional::isPresent)
-                .orElseThrow(() -> noLeader(queue));
-    }
-
-    private static EngineException noLeader(QueueDefinition queue) {
-        return new EngineException("queue " + queue.name().label() + " has no leader (expected: a running majority of "
-                + queue.members().stream().sorted().map(Ids::name).toList() + ")");
+    /** {@return the object through which a test starts and ends a node} */
+    protected NodeControl control(int number, NodeSlot<?> slot) {
+        return new SlotControl(number, slot);
     }
 
     @Override
-    public String name() {
-        return "embedded";
-    }
-
-    @Override
-    public Set<Capability> capabilities() {
-        return Set.of(NodeCapability.values());
-    }
-
-    @Override
-    public List<NodeControl> nodes() {
+    public final List<NodeControl> nodes() {
         return List.copyOf(nodes);
     }
 
-    @Override
-    public List<String> leaders() {
-        return slots.stream()
-                .filter(slot -> slot.ask(
-                                "say whether it leads",
-                                node -> node.queues().all().stream().anyMatch(HostedQueue::leads))
-                        .orElse(false))
-                .map(slot -> slot.name().value())
-                .toList();
+    /** {@return the settings of the nodes} */
+    public final RabbitConfig config() {
+        return plan.config();
     }
 
-    @Override
-    public boolean hasRecovered() {
-        return reader.askAll(RabbitNode::hasRecovered).equals(Collections.nCopies(slots.size(), true));
+    /** {@return the certificate that clients must trust; empty if the nodes do not use TLS} */
+    public final Optional<TrustedCertificate> trustedCertificate() {
+        return trustStore.map(file ->
+                new TrustedCertificate(file.path(), TrustStoreFile.PASSWORD, TrustStoreFile.TYPE, file.pemPath()));
     }
 
-    /** Reads the ledger before the queues, and once more afterwards. So a message that comes or goes in between does not look lost. */
-    @Override
-    public CheckResult check() {
-        List<Anomaly> anomalies = new ArrayList<>(history.ledger.anomalies());
-        history.ledger.owed().stream()
-                .collect(Collectors.groupingBy(MessageLedger.Owed::queue, LinkedHashMap::new, Collectors.toList()))
-                .forEach((queue, owed) -> {
-                    Set<Long> stored = storedIds(queue, owed);
-                    owed.stream()
-                            .filter(each -> !stored.contains(each.message().id()) && history.ledger.isStillOwed(each))
-                            .forEach(each -> anomalies.add(each.lost()));
-                });
-        CheckResult result = new CheckResult(
-                anomalies.stream().limit(CheckResult.MAX_ANOMALIES).toList(),
-                history.ledger.confirmedCount() + " confirmed messages");
-        return FindingsResult.add(result, history.ledger.allowedLosses(), "RabbitMQ");
+    /**
+     * Returns the state of a queue, and waits for an election if necessary.
+     *
+     * @throws IllegalArgumentException if no running node knows the queue
+     * @throws EngineException if the queue has no leader after some seconds
+     */
+    public abstract QueueFacts queue(Resource name);
+
+    /** Returns the bodies in a queue as text, the unacknowledged messages first. It throws as {@link #queue} does. */
+    public abstract List<String> messages(Resource name);
+
+    /** {@return the address of the management API of the node with this number, which listens from now on} */
+    public abstract InetSocketAddress management(int number);
+
+    /** Raises an alarm at the node with this number. */
+    public abstract Disturbance raise(int number, Alarm alarm);
+
+    /** Lets all nodes break a promise. */
+    public Disturbance plant(Promise promise) {
+        throw new UnsupportedOperationException("a planted bug is not supported by engine " + name());
     }
 
-    /** A queue that a client deletes meanwhile has no leader, and owes nothing. */
-    private Set<Long> storedIds(QueueDefinition queue, List<MessageLedger.Owed> owed) {
-        return Polling.ask(
-                        "a queue has a leader",
-                        LEADER_LIMIT,
-                        () -> owed.stream().anyMatch(history.ledger::isStillOwed)
-                                ? reader.askLeader(queue, QueueState::messageIds)
-                                        .map(QueueReader.Led::answer)
-                                : Optional.of(Set.<Long>of()),
-                        Optional::isPresent)
-                .orElseThrow(() -> noLeader(queue));
-    }
-
-    @Override
-    public void forgetEarlierTests() {
-        history.ledger.forgetAllowedLosses();
-    }
-
-    @Override
-    public boolean hasHistory() {
-        return true;
-    }
-
-    @Override
-    public History history() {
-        return history;
-    }
-
-    @Override
-    public Optional<MessageSources> sources() {
-        return Optional.of(new QueueCheck(history.events, history));
+    /** {@return the reader of our own nodes; a real node answers none of its questions} */
+    public QueueReader reader() {
+        return new QueueReader(List.of());
     }
 
     @Override
     protected void closeNodes() {
-        try (history.operations;
-                history.events) {
+        try {
             super.closeNodes();
+        } finally {
+            trustStore.ifPresent(TrustStoreFile::close);
         }
     }
 }

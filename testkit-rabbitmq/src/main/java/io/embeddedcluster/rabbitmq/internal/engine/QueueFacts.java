@@ -1,0 +1,18 @@
+package io.embeddedcluster.rabbitmq.internal.engine;
+
+import java.util.List;
+
+/**
+ * The present state of a queue.
+ *
+ * @param leader the number of the leader's node
+ * @param members the numbers of the members' nodes
+ */
+public record QueueFacts(
+        int readyCount, int unacknowledgedCount, int consumerCount, int leader, List<Integer> members) {
+
+    /** Sorts the members. */
+    public QueueFacts {
+        members = members.stream().sorted().toList();
+    }
+}
