@@ -65,6 +65,7 @@
     <spring.kafka.version>3.3.16</spring.kafka.version>
     <spring.data.redis.version>3.5.13</spring.data.redis.version>
     <spring.lettuce.version>6.6.0.RELEASE</spring.lettuce.version>
+    <spring.amqp.version>3.2.12</spring.amqp.version>
     <spring.kafka.client.version>3.9.2</spring.kafka.client.version>
 
     <netty.version>4.1.140.Final</netty.version>
@@ -99,7 +100,7 @@
     <build.failOnWarning>true</build.failOnWarning>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- These tests take long, or need more than a JDK. CONTRIBUTING.md says which stage of .ci/run has them. -->
-    <test.excludedGroups>slow,simulation,seeds,soak,redis-server,browser,python</test.excludedGroups>
+    <test.excludedGroups>slow,simulation,seeds,soak,redis-server,rabbitmq-server,browser,python</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
     <test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
     <!-- So many test classes run at a time. -->
@@ -808,6 +809,7 @@
         <spring.kafka.version>3.1.10</spring.kafka.version>
         <spring.data.redis.version>3.2.12</spring.data.redis.version>
         <spring.lettuce.version>6.3.2.RELEASE</spring.lettuce.version>
+        <spring.amqp.version>3.1.8</spring.amqp.version>
         <spring.kafka.client.version>3.7.2</spring.kafka.client.version>
       </properties>
     </profile>
@@ -819,6 +821,7 @@
         <spring.kafka.version>4.2.0</spring.kafka.version>
         <spring.data.redis.version>4.2.0</spring.data.redis.version>
         <spring.lettuce.version>7.8.0.RELEASE</spring.lettuce.version>
+        <spring.amqp.version>4.2.0</spring.amqp.version>
         <spring.kafka.client.version>4.4.0</spring.kafka.client.version>
       </properties>
     </profile>

@@ -28,6 +28,10 @@
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-redis</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-rabbitmq</artifactId>
+    </dependency>
     <!-- What these modules leave to the user. -->
     <dependency>
       <groupId>info.picocli</groupId>

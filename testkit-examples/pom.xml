@@ -42,6 +42,16 @@
       <version>${spring.lettuce.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
+      <version>${spring.amqp.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>${amqp.client.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -65,6 +75,11 @@
     <dependency>
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-redis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-rabbitmq</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -190,6 +205,11 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-data-redis</artifactId>
+          <version>${spring.boot.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-rabbitmq</artifactId>
           <version>${spring.boot.version}</version>
         </dependency>
       </dependencies>

@@ -14,7 +14,10 @@
   <description>A RabbitMQ cluster in the JVM of a test.</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <module.name>io.embeddedcluster.rabbitmq</module.name>
+    <standalone.jar>testkit-rabbitmq-standalone.jar</standalone.jar>
+    <standalone.main>io.embeddedcluster.rabbitmq.internal.launcher.Main</standalone.main>
   </properties>
 
   <dependencies>
@@ -26,4 +29,28 @@
       <optional>true</optional>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <artifactSet>
+            <includes>
+              <include>io.embeddedcluster:*</include>
+              <include>io.netty:*</include>
+              <include>org.slf4j:*</include>
+              <include>info.picocli:*</include>
+              <include>com.google.code.gson:*</include>
+            </includes>
+          </artifactSet>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>
