@@ -1,27 +1,30 @@
 package io.embeddedcluster.rabbitmq;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.RequestFaults;
-import io.embeddedcluster.fault.RequestLog;
+import io.embeddedcluster.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import io.embeddedcluster.rabbitmq.internal.hazard.RabbitProduction;
-import java.time.Duration;
 
 /** Injects faults into one kind of request. Immutable. Threading: any thread but an event loop. */
-public final class RabbitRequestFaults implements RequestFaults<RabbitRequestFaults> {
+public final class RabbitRequestFaults extends ForwardingRequestFaults<RabbitRequestFaults> {
 
     private final RequestInjector.Plain requests;
     private final RabbitRequest kind;
 
     RabbitRequestFaults(RequestChoice choice, RabbitRequest kind) {
-        this.requests = new RequestInjector.Plain(choice);
+        this(new RequestInjector.Plain(choice), kind);
+    }
+
+    private RabbitRequestFaults(RequestInjector.Plain requests, RabbitRequest kind) {
+        super(requests);
+        this.requests = requests;
         this.kind = kind;
     }
 
     private RabbitRequestFaults with(RequestInjector.Plain other) {
-        return new RabbitRequestFaults(other.choice(), kind);
+        return new RabbitRequestFaults(other, kind);
     }
 
     /** Selects the requests about one queue. A message is about a queue only if it goes to the default exchange. */
@@ -79,60 +82,5 @@ public final class RabbitRequestFaults implements RequestFaults<RabbitRequestFau
     @Override
     public RabbitRequestFaults withProbability(double probability) {
         return with(requests.withProbability(probability));
-    }
-
-    @Override
-    public RequestLog record() {
-        return requests.record();
-    }
-
-    @Override
-    public Fault dropRequest() {
-        return requests.dropRequest();
-    }
-
-    @Override
-    public Fault delayRequest(Duration time) {
-        return requests.delayRequest(time);
-    }
-
-    @Override
-    public Fault hold() {
-        return requests.hold();
-    }
-
-    @Override
-    public Fault reset() {
-        return requests.reset();
-    }
-
-    @Override
-    public Fault dropResponse() {
-        return requests.dropResponse();
-    }
-
-    @Override
-    public Fault delayResponse(Duration time) {
-        return requests.delayResponse(time);
-    }
-
-    @Override
-    public Fault serveAndReset() {
-        return requests.serveAndReset();
-    }
-
-    @Override
-    public Fault serveAndClose() {
-        return requests.serveAndClose();
-    }
-
-    @Override
-    public Fault crash() {
-        return requests.crash();
-    }
-
-    @Override
-    public Fault serveAndCrash() {
-        return requests.serveAndCrash();
     }
 }

@@ -1,29 +1,23 @@
 package io.embeddedcluster.redis;
 
-import io.embeddedcluster.fault.CertificateFaults;
-import io.embeddedcluster.fault.Clients;
-import io.embeddedcluster.fault.ClockFaults;
-import io.embeddedcluster.fault.ClusterFaults;
-import io.embeddedcluster.fault.DiskFaults;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
-import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.hazard.ServerFaults;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /** Injects faults into Redis servers. Threading: any thread but an event loop. */
-public final class RedisFaults implements ClusterFaults {
+public final class RedisFaults extends ForwardingClusterFaults {
 
     private final ServersEngine engine;
     private final EngineHandle handle;
     private final ServerFaults general;
 
     RedisFaults(ServersEngine engine, EngineHandle handle) {
+        super(handle.faults());
         this.engine = engine;
         this.handle = handle;
         this.general = (ServerFaults) handle.faults();
@@ -74,70 +68,5 @@ public final class RedisFaults implements ClusterFaults {
      */
     public Fault lagReplica(FaultTarget replica, Duration lag) {
         return general.lagReplica(replica, lag);
-    }
-
-    @Override
-    public Fault outage() {
-        return general.outage();
-    }
-
-    @Override
-    public Fault split(Set<? extends FaultTarget> oneSide, Set<? extends FaultTarget> otherSide) {
-        return general.split(oneSide, otherSide);
-    }
-
-    @Override
-    public Fault isolate(FaultTarget node) {
-        return general.isolate(node);
-    }
-
-    @Override
-    public Fault lag(FaultTarget node, Duration latency) {
-        return general.lag(node, latency);
-    }
-
-    @Override
-    public LinkFaults link(FaultTarget from, FaultTarget to) {
-        return general.link(from, to);
-    }
-
-    @Override
-    public LinkFaults between(FaultTarget one, FaultTarget other) {
-        return general.between(one, other);
-    }
-
-    @Override
-    public Clients clients() {
-        return general.clients();
-    }
-
-    @Override
-    public DiskFaults disk(FaultTarget node) {
-        return general.disk(node);
-    }
-
-    @Override
-    public ClockFaults clock(FaultTarget node) {
-        return general.clock(node);
-    }
-
-    @Override
-    public CertificateFaults certificate(FaultTarget node) {
-        return general.certificate(node);
-    }
-
-    @Override
-    public FaultSchedule schedule(long seed) {
-        return general.schedule(seed);
-    }
-
-    @Override
-    public void heal() {
-        general.heal();
-    }
-
-    @Override
-    public List<Fault> active() {
-        return general.active();
     }
 }
