@@ -150,6 +150,21 @@ class RabbitFaultsTest {
     }
 
     @Test
+    void checkOfEffectsSaysWhyAQueueHasGivenUpAMessage(RabbitCluster rabbit, World world, Channel channel)
+            throws Exception {
+        channel.queueDeclare("short", true, false, false, Map.of("x-max-length", 1));
+        assertThat(confirmed(channel, "short", "a coat", "a hat")).isTrue();
+        Effects<String> shipped = world.effects("shipped");
+        shipped.add(new String(channel.basicGet("short", true).getBody(), UTF_8));
+
+        assertThatThrownBy(() -> shipped.check().happenedOnceFor("short"))
+                .hasMessageContaining("a coat")
+                .hasMessageContaining("short no longer has it, because the queue was full");
+        assertThat(rabbit.history().findings())
+                .noneMatch(finding -> finding.name().equals("redelivered-message"));
+    }
+
+    @Test
     void lostDeliveryAndLostAcknowledgementBringTheMessageAgain(RabbitCluster rabbit) throws Exception {
         assertThat(confirmed(at(rabbit.node(1)), "orders", "a coat")).isTrue();
         Fault ofDelivery = rabbit.faults().on(rabbit.node(2)).messages().once().reset();

@@ -109,7 +109,7 @@ public final class QueueCheck implements MessageSources {
                         send,
                         "came into " + send.queue() + " again, after the confirmation of an equal message was lost"));
             }
-            if (send.answer() != Answer.SENT) {
+            if (!send.isSettled()) {
                 unconfirmed.put(send.fields(), send);
             }
         }
@@ -129,7 +129,7 @@ public final class QueueCheck implements MessageSources {
         for (QueueEvent event : events) {
             if (event.kind() == Kind.SENT) {
                 sentCount++;
-            } else if (event.kind() != Kind.ACKNOWLEDGED
+            } else if (event.isDelivery()
                     && sentCount > 0
                     && finishedCounts.getOrDefault(event.group(), 0) >= sentCount) {
                 return Optional.of(finding(
@@ -178,7 +178,7 @@ public final class QueueCheck implements MessageSources {
                                 send.queue(),
                                 naming.isPresent() ? name : send.fields(),
                                 send.micros(),
-                                send.answer() == Answer.SENT,
+                                send.isSettled(),
                                 () -> trace.fate(send),
                                 () -> trace.copies(send))))));
         return CauseCheck.ofMessages(query, causes, effects);

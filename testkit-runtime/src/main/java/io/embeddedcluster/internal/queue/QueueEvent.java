@@ -6,7 +6,7 @@ import java.util.Map;
  * One step of a message through a queue.
  *
  * @param id tells the message from the others in its queue; if the queue has no ids, the contents. Empty for an event of the whole queue
- * @param fields the contents of a message that is sent; otherwise empty
+ * @param fields the contents of a message that is sent, or the {@link #REASON} of a removal; otherwise empty
  * @param group the consumers that share the messages; empty if the queue has only one group
  * @param answer what has become of the server's answer to the client
  */
@@ -20,7 +20,10 @@ public record QueueEvent(
         Answer answer,
         long micros) {
 
-    /** What has happened. */
+    /** The field that says why a queue has removed a message, as the end of a sentence. */
+    public static final String REASON = "reason";
+
+    /** The kind of a step. */
     public enum Kind {
         /** The queue has stored a message. The answer is its confirmation. */
         SENT,
@@ -30,6 +33,8 @@ public record QueueEvent(
         TAKEN,
         /** A consumer has finished a message. */
         ACKNOWLEDGED,
+        /** The queue has given up a message that no consumer has finished. */
+        REMOVED,
         /** The queue may have dropped earlier messages as its users wanted, for example because of a length limit. */
         DISCARDED,
         /** The queue may have messages that no event has sent. */
@@ -43,7 +48,19 @@ public record QueueEvent(
         /** The answer has left the server. */
         SENT,
         /** The answer will never leave the server. */
-        LOST
+        LOST,
+        /** The client has asked for no answer. */
+        UNASKED
+    }
+
+    /** {@return whether a client gets the message} */
+    boolean isDelivery() {
+        return kind == Kind.DELIVERED || kind == Kind.TAKEN;
+    }
+
+    /** {@return whether the sender of a stored message has no reason to send it again} */
+    boolean isSettled() {
+        return answer == Answer.SENT || answer == Answer.UNASKED;
     }
 
     /** {@return the same event of a client with another fate of its answer} */

@@ -101,6 +101,9 @@ final class QueueTrace {
         if (event.kind() == Kind.ACKNOWLEDGED) {
             return consumer(event) + " has acknowledged or removed it in " + queue;
         }
+        if (event.kind() == Kind.REMOVED) {
+            return queue + " no longer has it, because " + event.fields().get(QueueEvent.REASON);
+        }
         if (event.answer() != Answer.SENT) {
             return queue + " gave it to " + consumer(event) + ", but the answer has not left the server";
         }
@@ -120,7 +123,7 @@ final class QueueTrace {
                 .toList();
         long deliveryCount = copies.stream()
                 .flatMap(this::laterSteps)
-                .filter(event -> event.kind() != Kind.ACKNOWLEDGED)
+                .filter(QueueEvent::isDelivery)
                 .distinct()
                 .count();
         return "it came into " + queue + " " + times(copies.size()) + ", and was delivered " + times(deliveryCount);

@@ -13,14 +13,14 @@ import io.embeddedcluster.rabbitmq.internal.message.Removal;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** What has happened to the messages of all queues. It always runs, and also writes the events for the history if the history is on. */
+/** Follows the messages of all queues. It always runs, and also writes the events for the history if the history is on. */
 public final class MessageLedger implements MessageWatcher {
 
     /** A message that has got its confirm, and has not left its queue. */
@@ -37,9 +37,14 @@ public final class MessageLedger implements MessageWatcher {
 
     private record Key(long queueId, long messageId) {}
 
+    private static final int MOST_DELETED_QUEUES = 10_000;
+
     private final QueueLog log;
     private final Map<Long, QueueBook> books = new LinkedHashMap<>();
-    private final Set<Long> deletedIds = new TreeSet<>();
+
+    /** A node can still route to a queue that has just been deleted. */
+    private final Set<Long> deletedIds = new LinkedHashSet<>();
+
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final List<Finding> allowed = new ArrayList<>();
 
@@ -107,7 +112,7 @@ public final class MessageLedger implements MessageWatcher {
                 unconfirmed.put(key, sent);
                 log.begin(key, List.of(sent.with(sent.client(), QueueEvent.Answer.WAITING)));
             } else {
-                log.add(sent);
+                log.add(sent.with(sent.client(), QueueEvent.Answer.UNASKED));
             }
         }
     }
@@ -174,10 +179,23 @@ public final class MessageLedger implements MessageWatcher {
 
     @Override
     public synchronized void removed(QueueDefinition queue, Envelope message, Removal reason, long nextDeliveryId) {
-        if (book(queue).map(book -> book.remove(message.id(), nextDeliveryId)).isPresent()
-                && reason != Removal.ACKNOWLEDGED
-                && log.isOn()) {
-            log.add(event(QueueEvent.Kind.DISCARDED, queue, message, "", Map.of()));
+        if (book(queue)
+                .filter(book -> book.remove(message.id(), nextDeliveryId))
+                .isPresent()) {
+            switch (reason) {
+                case ACKNOWLEDGED, TAKEN -> {}
+                case PURGED -> logRemoval(queue, message, "a client has purged or deleted the queue");
+                case REJECTED -> logRemoval(queue, message, "a consumer has rejected it");
+                case EXPIRED -> logRemoval(queue, message, "its time to live has ended");
+                case MAXLEN -> logRemoval(queue, message, "the queue was full");
+                case DELIVERY_LIMIT -> logRemoval(queue, message, "it has reached the delivery limit");
+            }
+        }
+    }
+
+    private void logRemoval(QueueDefinition queue, Envelope message, String reason) {
+        if (log.isOn()) {
+            log.add(event(QueueEvent.Kind.REMOVED, queue, message, "", Map.of(QueueEvent.REASON, reason)));
         }
     }
 
@@ -203,6 +221,7 @@ public final class MessageLedger implements MessageWatcher {
                 boolean isPromised = queue.isDurable() && entry.message.isPersistent() && entry.isConfirmed;
                 if (entry.isStored && !isPromised && !messageIds.contains(entry.message.id())) {
                     book.entries.remove(entry.message.id());
+                    logRemoval(queue, entry.message, "its node has started again, and " + reason);
                     allow(
                             "lost-message",
                             () -> QueueBook.name(entry.message) + " has vanished from queue "
@@ -218,6 +237,9 @@ public final class MessageLedger implements MessageWatcher {
     public synchronized void deleted(long queueId) {
         books.remove(queueId);
         deletedIds.add(queueId);
+        if (deletedIds.size() > MOST_DELETED_QUEUES) {
+            deletedIds.remove(deletedIds.iterator().next());
+        }
     }
 
     /** {@return the messages that the queues must have} */

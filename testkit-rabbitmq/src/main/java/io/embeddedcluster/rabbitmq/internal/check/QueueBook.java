@@ -9,7 +9,6 @@ import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The messages of one queue that have not left it, and the last messages that have. Threading: under the lock of the ledger. */
 final class QueueBook {
@@ -53,14 +52,13 @@ final class QueueBook {
         return "message " + RecordText.quoted(RecordText.of(message.content().body()));
     }
 
-    /** {@return the entry of a message that has left; null if another member has reported this before} */
-    @Nullable
-    Entry remove(long messageId, long nextDeliveryId) {
-        Entry entry = entries.remove(messageId);
-        if (entry != null) {
-            remember(removed, messageId, nextDeliveryId);
+    /** Takes a message out, and returns false if another member has reported this before. */
+    boolean remove(long messageId, long nextDeliveryId) {
+        if (entries.remove(messageId) == null) {
+            return false;
         }
-        return entry;
+        remember(removed, messageId, nextDeliveryId);
+        return true;
     }
 
     /** A classic queue can bring back a message that has left just before a crash. */
