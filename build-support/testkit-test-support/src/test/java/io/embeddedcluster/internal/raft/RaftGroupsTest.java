@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -127,6 +128,39 @@ class RaftGroupsTest {
         assertThat(member(1, 1).node.propose(StandardCharsets.UTF_8.encode("scarf")))
                 .isTrue();
         await(() -> member(2, 1).applied.equals(List.of("hat", "scarf")));
+    }
+
+    @Test
+    void filesOfAGroupThatHasEndedMeanwhileAreDeleted() {
+        proposeToBothGroups();
+        NodeName name = NAMES.get(2);
+        world.machine(name).crash();
+        hosts.remove(name);
+        world.machine(name).boot(host -> {
+            hosts.put(name, new RaftGroups(host));
+            start(name, "orders");
+        });
+        await(() -> hosts.containsKey(name));
+        RaftGroups groups = hosts.get(name);
+        assertThat(groups.hasFiles("orders/dead")).isTrue();
+
+        groups.deleteOthers();
+
+        assertThat(groups.hasFiles("orders/dead")).isFalse();
+        assertThat(groups.hasFiles("orders")).isTrue();
+    }
+
+    @Test
+    void memberThatStartsLateAnswersTheFirstCampaign() {
+        Member candidate = new Member();
+        UnaryOperator<RaftSpec> patient =
+                spec -> spec.withTimes(Duration.ofHours(1), Duration.ofHours(2), Duration.ofHours(3));
+        hosts.get(NAMES.get(0)).start("late", patient.apply(RaftSpec.of(NAMES.get(0), NAMES)), candidate);
+        world.runFor(Duration.ofSeconds(1));
+
+        hosts.get(NAMES.get(1)).start("late", patient.apply(RaftSpec.of(NAMES.get(1), NAMES)), new Member());
+
+        await(() -> candidate.leads);
     }
 
     @Test

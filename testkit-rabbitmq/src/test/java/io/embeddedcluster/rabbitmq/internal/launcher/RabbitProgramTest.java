@@ -1,0 +1,106 @@
+package io.embeddedcluster.rabbitmq.internal.launcher;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Address;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The program as another program uses it, with its standard input and output. */
+@Timeout(120)
+@Tag("portable")
+class RabbitProgramTest {
+
+    private Process process;
+    private BufferedReader out;
+    private PrintWriter in;
+
+    private void start(String options) throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "start"));
+        words.addAll(List.of(options.split(" ", -1)));
+        process = new ProcessBuilder(words).redirectErrorStream(true).start();
+        out = process.inputReader(UTF_8);
+        in = new PrintWriter(process.outputWriter(UTF_8), true);
+    }
+
+    @AfterEach
+    void end() {
+        process.destroyForcibly();
+    }
+
+    private String read() throws IOException {
+        String line = out.readLine();
+        return line.startsWith("SLF4J") ? read() : line;
+    }
+
+    private String ask(String command) throws IOException {
+        in.println(command);
+        return read();
+    }
+
+    @Test
+    void programObeysCommands() throws Exception {
+        start("--nodes 3 --history --queue orders --queue mails,x-queue-type=classic,x-max-length=9");
+        String nodes = read();
+        assertThat(nodes).matches("rabbitmq\\.nodes=(127\\.0\\.0\\.1:\\d+,?){3}");
+        // HTTP
+        assertThat(read()).startsWith("toxiproxy.url=");
+        assertThat(read()).startsWith("seed=");
+        assertThat(read()).isEqualTo("ready");
+
+        assertThat(ask("leader mails")).isEqualTo("ok rabbit-2");
+        assertThat(ask("nack rabbit-3 once queue=orders")).startsWith("ok ");
+        try (Connection connection = new ConnectionFactory()
+                .newConnection(Address.parseAddresses(nodes.substring(nodes.lastIndexOf(',') + 1)))) {
+            Channel channel = connection.createChannel();
+            channel.confirmSelect();
+            channel.basicPublish("", "orders", null, "a hat".getBytes(UTF_8));
+            assertThat(channel.waitForConfirms(30_000)).isFalse();
+            assertThat(ask("kill rabbit-1")).startsWith("ok");
+            channel.basicPublish("", "orders", null, "a coat".getBytes(UTF_8));
+            assertThat(channel.waitForConfirms(30_000)).isTrue();
+        }
+        assertThat(ask("messages orders")).isEqualTo("ok [\"a coat\"]");
+        assertThat(ask("queue mails"))
+                .isEqualTo(
+                        "ok {\"readyCount\":0,\"unacknowledgedCount\":0,\"consumerCount\":0,\"leader\":\"rabbit-2\",\"members\":[\"rabbit-2\"]}");
+        assertThat(ask("memory-alarm rabbit-2")).isEqualTo("ok memory alarm of rabbit-2");
+        assertThat(ask("reset-request rabbit-2 queue-declare once")).startsWith("ok ");
+        assertThat(ask("reset-request rabbit-2 fetch"))
+                .startsWith("error request: fetch (expected: one of [publish, ack, ");
+        assertThat(ask("leader nothing")).startsWith("error queue: nothing (expected: ");
+        assertThat(ask("check")).startsWith("ok ");
+        assertThat(ask("quit")).isEqualTo("ok");
+        assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void takenPortEndsTheProgramWithOneSentence() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            start("--port " + taken.getLocalPort());
+
+            assertThat(read()).startsWith("error ").contains(":" + taken.getLocalPort());
+            assertThat(process.waitFor()).isOne();
+        }
+    }
+}
