@@ -15,12 +15,14 @@ import io.embeddedcluster.rabbitmq.RabbitClusterBuilder;
 import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.opentest4j.TestAbortedException;
 
 /** Describes RabbitMQ to the part of the extension that all systems share. */
 final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster> {
 
+    private static final int MOST_REFUSALS = 3;
     private static final ConfigurationParameters PARAMETERS = new ConfigurationParameters(
             "embeddedrabbit", () -> Set.of(HistorySetting.NAME, EngineChoice.ENGINE, EngineChoice.SERVER));
 
@@ -88,6 +90,18 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
     @Override
     public ConfigurationParameters parameters() {
         return PARAMETERS;
+    }
+
+    /** The report shows only the end of the journal, but a refused client often explains the whole failure. */
+    @Override
+    public String details(RabbitCluster rabbit) {
+        return rabbit.journal().entries().stream()
+                .filter(entry -> entry.kind().equals("protocol-refused"))
+                .map(entry ->
+                        "A node has refused a connection: " + entry.detail().replaceFirst("^peer=.*? reason=", ""))
+                .distinct()
+                .limit(MOST_REFUSALS)
+                .collect(Collectors.joining("\n"));
     }
 
     @Override

@@ -65,6 +65,11 @@ public abstract class RabbitEngine extends LiveEngine {
         return List.copyOf(nodes);
     }
 
+    /** {@return the cluster that the test has asked for} */
+    public final ClusterPlan plan() {
+        return plan;
+    }
+
     /** {@return the settings of the nodes} */
     public final RabbitConfig config() {
         return plan.config();
