@@ -39,7 +39,7 @@ public final class Alarms {
         });
     }
 
-    /** Sets what runs when an alarm of any node has begun or ended. */
+    /** Sets the step that runs when an alarm of any node has begun or ended. */
     public void listen(Runnable listener) {
         whenChanged = listener;
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.cluster;
 
+import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeCrash;
 import io.embeddedcluster.rabbitmq.internal.message.MessageWatcher;
@@ -40,7 +41,7 @@ public record NodeParts(
         return metadata.topology();
     }
 
-    /** {@return what learns the fate of each message} */
+    /** {@return the watcher that learns the fate of each message} */
     public MessageWatcher watcher() {
         return setup.watcher();
     }
@@ -48,6 +49,20 @@ public record NodeParts(
     /** {@return whether the node keeps a promise at this moment} */
     public boolean keeps(Promise promise) {
         return setup.promises().keeps(promise);
+    }
+
+    /** {@return the name of the cluster, which a global parameter can change} */
+    public String clusterName() {
+        return config().clusterName();
+    }
+
+    /** Runs work that uses the disk, and ends the node if the disk fails. */
+    public void onDisk(Runnable work) {
+        try {
+            work.run();
+        } catch (DiskException failure) {
+            throw diskHasFailed(String.valueOf(failure.getMessage()));
+        }
     }
 
     /** Ends the node, as RabbitMQ ends if it cannot use its disk. Returns the error that the caller must throw. */

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What a node gets from its cluster at each start.
+ * A node gets these parts from its cluster at each start.
  *
  * @param number from 1
  * @param raisedAlarms the alarms that faults have raised at this node

@@ -33,7 +33,7 @@ public final class Peers {
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(20);
     private static final int TICKS_PER_TICK_TIME = 4;
 
-    /** What a message is about. */
+    /** The subject of a message. */
     public enum Subject {
         HELLO,
         TICK,

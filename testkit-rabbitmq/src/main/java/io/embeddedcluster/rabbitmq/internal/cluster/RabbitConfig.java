@@ -18,6 +18,9 @@ import java.util.SortedMap;
  */
 public final class RabbitConfig {
 
+    /** The release whose answers the nodes give. */
+    public static final String VERSION = "4.2.5";
+
     /** The smallest frame size that a client may choose, and the limit until the client has chosen. */
     public static final int LEAST_FRAME_BYTES = 8_192;
 

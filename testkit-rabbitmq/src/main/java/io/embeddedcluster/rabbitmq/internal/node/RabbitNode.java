@@ -1,7 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.node;
 
 import io.embeddedcluster.internal.engine.live.NodeProgram;
-import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
@@ -63,11 +62,7 @@ public final class RabbitNode implements NodeProgram {
                 .network()
                 .listen(stream -> stream.isInternal() ? node.peers().accept(stream) : accept(stream));
         node.peers().start();
-        try {
-            node.metadata().start(node.raft(), node.peers().all(), this::topologyChanged);
-        } catch (DiskException failure) {
-            throw node.diskHasFailed(String.valueOf(failure.getMessage()));
-        }
+        node.onDisk(() -> node.metadata().start(node.raft(), node.peers().all(), this::topologyChanged));
         node.metadata().submit(new Change.NodeStarted(node.self()), this::beginToServe);
         tick();
     }
@@ -176,7 +171,7 @@ public final class RabbitNode implements NodeProgram {
                 && queues.all().stream().allMatch(queue -> !queue.leads() || queue.isReplicated());
     }
 
-    /** {@return what the channels of this node share} */
+    /** {@return the parts that the channels of this node share} */
     public Broker broker() {
         return broker;
     }
