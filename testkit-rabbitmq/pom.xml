@@ -28,6 +28,14 @@
       <version>${amqp.client.version}</version>
       <optional>true</optional>
     </dependency>
+
+    <!-- Hop, the client of the management API. -->
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>http-client</artifactId>
+      <version>5.7.0</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
