@@ -1,15 +1,18 @@
-package io.embeddedcluster.rabbitmq;
+package io.embeddedcluster.rabbitmq.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
+import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("portable")
 // tag::first[]
 @EmbeddedRabbit(nodes = 3, queues = @RabbitQueue(name = "orders"))
 class OrdersSurviveNodeLossTest {
@@ -24,7 +27,7 @@ class OrdersSurviveNodeLossTest {
         rabbit.leaderOf("orders").kill();
 
         Channel shipper = factory.newConnection().createChannel();
-        assertThat(shipper.basicGet("orders", true).getBody()).asString(UTF_8).isEqualTo("a coat");
+        assertEquals("a coat", new String(shipper.basicGet("orders", true).getBody(), UTF_8));
         rabbit.check();
     }
 }
