@@ -8,7 +8,7 @@ import io.embeddedcluster.rabbitmq.internal.engine.ClusterPlan;
 import io.embeddedcluster.rabbitmq.internal.engine.DefinitionsFile;
 import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
 import io.embeddedcluster.rabbitmq.internal.engine.NodesEngine;
-import io.embeddedcluster.rabbitmq.internal.real.RealEngines;
+import io.embeddedcluster.rabbitmq.internal.real.RealRabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueKind;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
@@ -185,7 +185,7 @@ public final class RabbitClusterBuilder {
                 throw new IllegalArgumentException(
                         "history: true with the engine rabbitmq (expected: the engine embedded, which alone has it)");
             }
-            return new RabbitCluster(RealEngines.start(plan, seed, defaultSettings));
+            return new RabbitCluster(RealRabbitEngine.start(plan, seed, defaultSettings));
         }
         NodesEngine nodes = new NodesEngine(new LiveNodes(LiveNodes.seedFor(seed)), plan);
         if (isRecorded) {

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
-import io.embeddedcluster.internal.engine.process.Conversation;
 import io.embeddedcluster.internal.engine.process.ProcessNode;
 import io.embeddedcluster.internal.engine.process.ServerProcess;
 import io.embeddedcluster.internal.engine.real.ServerConfigs.Server;
@@ -75,7 +74,7 @@ final class ServerNode extends ProcessNode {
     }
 
     @Override
-    protected Conversation converse(String peer) {
-        return new BrokerConversation(exchanges, peer);
+    protected StreamHandler acceptClient(Stream stream) {
+        return relay(stream, new BrokerConversation(exchanges, stream.peer()));
     }
 }

@@ -1,4 +1,4 @@
-/** Runs real RabbitMQ nodes behind the links of the testkit. {@code RealEngines} starts them. */
+/** Runs real RabbitMQ nodes behind the links of the testkit. {@code RealRabbitEngine} starts them, and a {@code RelayedConnection} stands before each client. */
 @NullMarked
 package io.embeddedcluster.rabbitmq.internal.real;
 

@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.real;
 
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
-import io.embeddedcluster.internal.engine.process.Conversation;
 import io.embeddedcluster.internal.engine.process.ProcessNode;
 import io.embeddedcluster.internal.engine.process.ProcessNodes;
 import io.embeddedcluster.internal.host.Host;
@@ -59,7 +58,7 @@ final class RealServerNode extends ProcessNode {
     }
 
     @Override
-    protected Conversation converse(String peer) {
-        return new RedisConversation(peer, commands::subjects, new PortTranslation(servers));
+    protected StreamHandler acceptClient(Stream stream) {
+        return relay(stream, new RedisConversation(stream.peer(), commands::subjects, new PortTranslation(servers)));
     }
 }

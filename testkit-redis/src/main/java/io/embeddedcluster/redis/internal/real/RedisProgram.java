@@ -2,14 +2,10 @@ package io.embeddedcluster.redis.internal.real;
 
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.engine.EngineUnavailableException;
-import java.io.File;
-import java.nio.file.Files;
+import io.embeddedcluster.internal.engine.process.ServerProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The settings that select the engine, and the search for the program of a real server. */
 public final class RedisProgram {
@@ -52,27 +48,6 @@ public final class RedisProgram {
      * @throws EngineUnavailableException if there is no setting, and no server on the {@code PATH}
      */
     public static Path find(Map<String, String> settings) {
-        Optional<Path> given = JvmSettings.value(SERVER, settings).map(Path::of);
-        if (given.isPresent() && !isProgram(given.get())) {
-            throw new IllegalArgumentException(
-                    SERVER + ": " + given.get() + " (expected: the path of redis-server or valkey-server)");
-        }
-        List<String> folders =
-                List.of(Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator, -1));
-        return given.or(() -> Stream.of("redis-server", "valkey-server")
-                        .flatMap(name -> folders.stream()
-                                .map(folder -> new File(folder, name))
-                                .filter(File::isFile)
-                                .map(File::toPath))
-                        .filter(RedisProgram::isProgram)
-                        .findFirst())
-                .orElseThrow(() -> new EngineUnavailableException(
-                        "the PATH has no redis-server and no valkey-server (expected: version 7 or newer, or its path in "
-                                + SERVER + ")"))
-                .toAbsolutePath();
-    }
-
-    private static boolean isProgram(Path file) {
-        return Files.isRegularFile(file) && Files.isExecutable(file);
+        return ServerProgram.find(SERVER, settings, List.of("redis-server", "valkey-server"), "version 7 or newer");
     }
 }

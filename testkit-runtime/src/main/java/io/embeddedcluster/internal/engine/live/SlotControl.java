@@ -79,7 +79,7 @@ public class SlotControl implements NodeControl {
     }
 
     @Override
-    public final void wipe() {
+    public void wipe() {
         slot.wipe();
     }
 }

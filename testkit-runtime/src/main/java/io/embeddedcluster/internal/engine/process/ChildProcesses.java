@@ -91,6 +91,11 @@ public final class ChildProcesses implements AutoCloseable {
         return folder.resolve(name + CleanupMain.PID_FILE_ENDING);
     }
 
+    /** Deletes a folder in the order of the starts and kills, so that a process which was killed earlier no longer writes there. */
+    public void delete(Path files) {
+        execute(() -> CleanupMain.delete(files.toFile()));
+    }
+
     /** Runs the order after the orders before it. Does nothing if the processes are closed. */
     void execute(Runnable order) {
         try {

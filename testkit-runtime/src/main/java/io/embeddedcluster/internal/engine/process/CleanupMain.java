@@ -70,7 +70,8 @@ public final class CleanupMain extends Thread {
         }
     }
 
-    private static boolean delete(File file) {
+    /** {@return whether the file or the folder is gone} */
+    static boolean delete(File file) {
         for (File child : filesIn(file)) {
             delete(child);
         }

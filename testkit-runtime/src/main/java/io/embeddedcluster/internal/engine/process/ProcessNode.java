@@ -31,7 +31,7 @@ public abstract class ProcessNode implements NodeProgram {
     /**
      * Makes the node.
      *
-     * @param clientPort the port at which the process listens for clients
+     * @param clientPort the port at which the process listens as soon as it serves clients
      * @param whenDead receives the reason if the process ends without an order
      */
     protected ProcessNode(Host host, ServerProcess process, int clientPort, Consumer<String> whenDead) {
@@ -47,8 +47,18 @@ public abstract class ProcessNode implements NodeProgram {
     /** {@return the handler of a connection from the node of another server} */
     protected abstract StreamHandler acceptNode(Stream stream);
 
-    /** {@return the protocol of a new connection with this client} */
-    protected abstract Conversation converse(String peer);
+    /** {@return the handler of a connection from a client} */
+    protected abstract StreamHandler acceptClient(Stream stream);
+
+    /** {@return whether the process needs the other servers before it is ready; the node then accepts all connections from its start} */
+    protected boolean startsWithOtherServers() {
+        return false;
+    }
+
+    /** {@return a handler that passes the requests of a client on to the process, one after the other} */
+    protected final StreamHandler relay(Stream client, Conversation conversation) {
+        return new RelayedClient(host, conversation, client, toProcess(clientPort));
+    }
 
     /** {@return a function that opens a stream to a port of the process} */
     protected final Function<StreamHandler, Stream> toProcess(int port) {
@@ -58,6 +68,9 @@ public abstract class ProcessNode implements NodeProgram {
     @Override
     public final void start() {
         listenForProcess();
+        if (startsWithOtherServers()) {
+            host.network().listen(this::accept);
+        }
         process.start(whenDead);
         probe();
     }
@@ -74,9 +87,7 @@ public abstract class ProcessNode implements NodeProgram {
     }
 
     private StreamHandler accept(Stream stream) {
-        return stream.isInternal()
-                ? acceptNode(stream)
-                : new RelayedClient(host, converse(stream.peer()), stream, toProcess(clientPort));
+        return stream.isInternal() ? acceptNode(stream) : acceptClient(stream);
     }
 
     @Override
@@ -110,7 +121,9 @@ public abstract class ProcessNode implements NodeProgram {
                 stream.close();
             }
             isReady = true;
-            host.network().listen(ProcessNode.this::accept);
+            if (!startsWithOtherServers()) {
+                host.network().listen(ProcessNode.this::accept);
+            }
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.PortReservation;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,14 +60,33 @@ public final class ProcessNodes implements AutoCloseable {
      * @param port for clients, or 0 for any free port
      */
     public <N extends ProcessNode> NodeSlot<N> add(NodeName name, int port, Function<Host, N> node) {
-        NodeSlot<N> slot = live.add(name, port, NO_DISK, node);
+        return add(live.add(name, port, NO_DISK, node));
+    }
+
+    /** Adds a node that its engine has put among the {@link #live} nodes. */
+    public <N extends ProcessNode> NodeSlot<N> add(NodeSlot<N> slot) {
         slots.add(slot);
         return slot;
     }
 
     /** {@return a port at which the process of a node can listen} */
     public int reservePort(NodeName name) {
-        PortReservation port = PortReservation.forProcess(name.value());
+        return reservePort(name, 0);
+    }
+
+    /**
+     * Reserves a port for the process of a node, and returns its number.
+     *
+     * @param wanted 0 for any free port
+     * @throws EngineException if the port is taken
+     */
+    public int reservePort(NodeName name, int wanted) {
+        PortReservation port;
+        try {
+            port = PortReservation.forProcess(name.value(), wanted);
+        } catch (UncheckedIOException e) {
+            throw new EngineException(String.valueOf(e.getMessage()), e);
+        }
         ports.add(port);
         return port.address().getPort();
     }

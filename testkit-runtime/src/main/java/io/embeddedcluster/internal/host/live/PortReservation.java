@@ -54,12 +54,13 @@ public final class PortReservation implements AutoCloseable {
     }
 
     /**
-     * Reserves a free port of 127.0.0.1 at which a child process will listen.
+     * Reserves a port of 127.0.0.1 at which a child process will listen.
      *
-     * @throws UncheckedIOException if there is no free port
+     * @param port the port, or 0 for any free port
+     * @throws UncheckedIOException if the port is in use, or if there is no free port
      */
-    public static PortReservation forProcess(String owner) {
-        return take(owner, HostPort.ANY_PORT.resolve(), true);
+    public static PortReservation forProcess(String owner, int port) {
+        return take(owner, new InetSocketAddress(HostPort.ANY_PORT.resolve().getAddress(), port), true);
     }
 
     private static PortReservation take(String owner, InetSocketAddress wanted, boolean isPortable) {

@@ -1,0 +1,62 @@
+package io.embeddedcluster.rabbitmq.internal.real;
+
+import io.embeddedcluster.internal.engine.live.JoinedStreams;
+import io.embeddedcluster.internal.engine.process.ProcessNode;
+import io.embeddedcluster.internal.engine.process.ProcessNodes;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.internal.host.StreamHandler;
+import java.nio.ByteBuffer;
+
+/** The node of the testkit in front of the process of one real node. Threading: the event loop of the node. */
+final class RealNode extends ProcessNode {
+
+    private final Host host;
+    private final NodePorts own;
+
+    RealNode(Host host, ProcessNodes processes, NodePorts own) {
+        super(host, processes.process(own.name()), own.agent(), reason -> processes.died(own.name(), reason));
+        this.host = host;
+        this.own = own;
+    }
+
+    /** The boot of a node needs a majority of the cluster. */
+    @Override
+    protected boolean startsWithOtherServers() {
+        return true;
+    }
+
+    @Override
+    protected void listenForProcess() {
+        host.network().listen(own.mapper(), new PortMapper(own)::accept);
+        own.relays()
+                .forEach((peer, port) -> host.network()
+                        .listen(
+                                port,
+                                stream -> JoinedStreams.join(
+                                        stream, handler -> host.network().connect(peer, handler))));
+    }
+
+    @Override
+    protected StreamHandler acceptNode(Stream stream) {
+        return JoinedStreams.join(stream, toProcess(own.distribution()));
+    }
+
+    /** A client must try another node while this node boots. */
+    @Override
+    protected StreamHandler acceptClient(Stream stream) {
+        if (isReady()) {
+            return new RelayedConnection(host, stream, toProcess(own.amqp()));
+        }
+        stream.reset();
+        return new Refused();
+    }
+
+    private record Refused() implements StreamHandler {
+        @Override
+        public void onBytes(ByteBuffer bytes) {}
+
+        @Override
+        public void onClosed(String reason) {}
+    }
+}
