@@ -18,6 +18,8 @@ public enum RabbitBug {
     DROPS_MESSAGES_OF_LOST_NODES(Promise.REQUEUE_AFTER_NODE),
     /** A node confirms its open messages when a queue gets a new leader, and does not send them again. */
     DROPS_MESSAGES_AT_FAILOVER(Promise.RESEND_TO_NEW_LEADER),
+    /** A queue stores a message twice if a node sends it again to a new leader. */
+    DOUBLES_MESSAGES_AT_FAILOVER(Promise.STORE_ONCE),
     /** A message that comes again lacks the flag {@code redelivered}. */
     HIDES_REDELIVERIES(Promise.MARK_REDELIVERY),
     /** A queue delivers a message once more after its acknowledgement. */

@@ -203,8 +203,10 @@ class RabbitFaultsTest {
 
     @Test
     void lateAcknowledgementClosesTheChannel(RabbitCluster rabbit, Channel channel) throws Exception {
-        send(channel, "orders", "a coat");
-        channel.basicConsume("orders", false, Map.of("x-consumer-timeout", 50), (tag, delivery) -> {}, tag -> {});
+        String queue = channel.queueDeclare("", false, true, false, Map.of("x-consumer-timeout", 50))
+                .getQueue();
+        send(channel, queue, "a coat");
+        consume(channel, queue, false);
         rabbit.await().until("the channel has closed", () -> !channel.isOpen());
         assertThat(channel.getCloseReason()).hasMessageContaining("delivery acknowledgement on channel 1 timed out");
     }

@@ -3,5 +3,5 @@ package io.embeddedcluster.rabbitmq.internal.channel;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
 import io.embeddedcluster.rabbitmq.internal.link.QueueLinks;
 
-/** What the channels of one node share. */
+/** The parts that the channels of one node share. */
 public record Broker(NodeParts node, QueueLinks links, DirectReplies replies) {}

@@ -116,6 +116,9 @@ public final class Channel {
 
     /** After an error, the channel waits for {@code channel.close-ok}. Both sides can close at the same time. */
     private void ignore(Turn present, MethodId method) {
+        if (state == State.FAILED && method == MethodId.CHANNEL_OPEN) {
+            throw secondOpen();
+        }
         if (state == State.FAILED && method == MethodId.CHANNEL_CLOSE) {
             present.reply(ServerMethod.Fixed.CHANNEL_CLOSE_OK);
             return;
@@ -151,9 +154,13 @@ public final class Channel {
             case ACCESS_REQUEST -> present.reply(new ServerMethod.AccessOk());
             case CHANNEL_FLOW -> flow(present, (ClientMethod.Flow) method);
             case CHANNEL_CLOSE -> close(present);
-            case CHANNEL_OPEN -> throw ReplyCode.CHANNEL_ERROR.because("second 'channel.open' seen");
+            case CHANNEL_OPEN -> throw secondOpen();
             default -> throw ReplyCode.COMMAND_INVALID.because("unimplemented method");
         }
+    }
+
+    private static AmqpException secondOpen() {
+        return ReplyCode.CHANNEL_ERROR.because("second 'channel.open' seen");
     }
 
     private static void flow(Turn present, ClientMethod.Flow flow) {
@@ -258,5 +265,18 @@ public final class Channel {
     /** {@return how many consumers the channel has} */
     public int consumerCount() {
         return consuming.count();
+    }
+
+    /** {@return the channel as the management API shows it; empty if it is not open} */
+    public Optional<ChannelView> view() {
+        return isOpen()
+                ? Optional.of(new ChannelView(
+                        number,
+                        publishing.hasConfirms(),
+                        publishing.isTransactional(),
+                        deliveries.count(),
+                        consuming.prefetchCount(),
+                        consuming.views()))
+                : Optional.empty();
     }
 }

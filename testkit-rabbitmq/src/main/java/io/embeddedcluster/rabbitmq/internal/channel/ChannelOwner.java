@@ -6,7 +6,7 @@ import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 /** The connection of a channel: a socket, or a caller inside the node. Each step runs at most once, and after all earlier steps. */
 public interface ChannelOwner {
 
-    /** {@return who uses the connection} */
+    /** {@return the user of the connection} */
     Login login();
 
     /** {@return whether the client wants to hear of a consumer that the server has ended} */

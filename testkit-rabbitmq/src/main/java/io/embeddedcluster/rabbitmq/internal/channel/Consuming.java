@@ -16,12 +16,13 @@ import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ final class Consuming {
 
     private final Channel channel;
     private final Guard guard;
-    private final Map<String, QueueConsumer> consumers = new LinkedHashMap<>();
+    private final Map<String, QueueConsumer> consumers = new TreeMap<>();
 
     /** The queues that may have a consumer or an unacknowledged message of this channel. */
     private final Set<QueueLink> used = new LinkedHashSet<>();
@@ -49,6 +50,9 @@ final class Consuming {
     private int prefetchCount;
     private int globalPrefetchCount;
 
+    /** The deliveries that count for the global prefetch count. */
+    private int globalCount;
+
     Consuming(Channel channel) {
         this.channel = channel;
         this.guard = channel.guard;
@@ -56,6 +60,17 @@ final class Consuming {
 
     int count() {
         return consumers.size();
+    }
+
+    int prefetchCount() {
+        return prefetchCount;
+    }
+
+    List<ChannelView.ConsumerView> views() {
+        return consumers.values().stream()
+                .map(each ->
+                        new ChannelView.ConsumerView(each.tag, each.link.queue(), each.subscription, each.arguments))
+                .toList();
     }
 
     Optional<String> replyAddress() {
@@ -77,19 +92,17 @@ final class Consuming {
         QueueDefinition queue = link.queue();
         if (queue.isQuorum() && queue.arguments().isTrue("x-single-active-consumer")) {
             throw ReplyCode.RESOURCE_LOCKED.because("cannot obtain access to locked " + queue.name()
-                    + ". basic.get operations are not supported by quorum queues with single active consumer");
+                    + ". basic.get operations are not supported by <<\"quorum\">> queues with single active consumer");
         }
         turn.call(
                 queue,
-                id -> new QueueCommand.Take(id, channel.id, !method.isNoAck()),
+                id -> new QueueCommand.Take(id, channel.id, channel.deliveries.lastTag() + 1, !method.isNoAck()),
                 result -> result.delivery()
                         .ifPresentOrElse(
                                 delivery -> turn.replyBy(channel.deliveries.begin(
-                                        link,
+                                        new Deliveries.Source(link, "", 0),
                                         delivery,
-                                        method.isNoAck()
-                                                ? OptionalLong.empty()
-                                                : OptionalLong.of(channel.deliveries.timeoutMillis(queue)),
+                                        timeoutMillis(queue, !method.isNoAck()),
                                         tag -> new ServerMethod.GetOk(
                                                 tag,
                                                 delivery.isRedelivered(),
@@ -101,6 +114,10 @@ final class Consuming {
                                     turn.request().wasInVain();
                                     turn.reply(ServerMethod.Fixed.GET_EMPTY);
                                 }));
+    }
+
+    private OptionalLong timeoutMillis(QueueDefinition queue, boolean needsAck) {
+        return needsAck ? OptionalLong.of(channel.deliveries.timeoutMillis(queue)) : OptionalLong.empty();
     }
 
     void consume(Turn turn, ClientMethod.Consume method) {
@@ -120,7 +137,9 @@ final class Consuming {
             throw ReplyCode.NOT_IMPLEMENTED.because(queue.name() + " does not support global qos");
         }
         Subscription subscription = new Subscription(
-                guard.node().ids().next(),
+                channel.deliveries
+                        .earlierConsumerId(link, tag)
+                        .orElseGet(guard.node().ids()::next),
                 channel.id,
                 !method.isNoAck(),
                 method.isExclusive(),
@@ -183,6 +202,7 @@ final class Consuming {
         prefetchCount = method.isGlobal() ? prefetchCount : method.prefetchCount();
         if (wasLimited != (globalPrefetchCount > 0)) {
             knocking.clear();
+            globalCount = wasLimited ? 0 : channel.deliveries.unsettledCount();
             used.stream()
                     .filter(link -> !link.queue().isQuorum())
                     .forEach(link -> link.send(new QueueCommand.LimitChannel(channel.id, !wasLimited)));
@@ -191,10 +211,16 @@ final class Consuming {
         turn.reply(ServerMethod.Fixed.QOS_OK);
     }
 
+    /** Gives the room of some deliveries to consumers back. A get that the global prefetch count has counted keeps its room for ever. */
+    void settled(int count) {
+        globalCount = globalCount == 0 ? 0 : globalCount - count;
+        grantRoom();
+    }
+
     /** Lets queues deliver, as far as the global prefetch count has room. */
-    void grantRoom() {
+    private void grantRoom() {
         while (!knocking.isEmpty()
-                && channel.deliveries.count()
+                && globalCount
                                 + consumers.values().stream()
                                         .filter(each -> each.hasRoom)
                                         .count()
@@ -232,6 +258,8 @@ final class Consuming {
         private final QueueLink link;
         private final Subscription subscription;
 
+        private final Table arguments;
+        private final Deliveries.Source source;
         private final OptionalLong timeoutMillis;
         private int unreportedUnits;
 
@@ -242,23 +270,25 @@ final class Consuming {
             this.tag = tag;
             this.link = link;
             this.subscription = subscription;
+            this.arguments = arguments;
 
-            this.timeoutMillis = subscription.needsAck()
-                    ? OptionalLong.of(arguments
-                            .whole(QueueArguments.CONSUMER_TIMEOUT)
-                            .orElseGet(() -> channel.deliveries.timeoutMillis(link.queue())))
-                    : OptionalLong.empty();
+            this.source = new Deliveries.Source(link, tag, subscription.id());
+            this.timeoutMillis = timeoutMillis(link.queue(), subscription.needsAck());
         }
 
         @Override
         public void deliver(Delivery delivery) {
-            hasRoom = false;
+            if (hasRoom) {
+                hasRoom = false;
+                globalCount += subscription.needsAck() ? 1 : 0;
+                grantRoom();
+            }
             if (!channel.isOpen()) {
                 return;
             }
             Envelope message = delivery.message();
             Runnable send = channel.deliveries.begin(
-                    link,
+                    source,
                     delivery,
                     timeoutMillis,
                     number -> new ServerMethod.Deliver(
@@ -292,8 +322,16 @@ final class Consuming {
             grantRoom();
         }
 
+        /** The channel cancels its consumers of the queue in the order of their tags. */
         @Override
         public void lost() {
+            List.copyOf(consumers.values()).stream()
+                    .filter(each -> each.link == link)
+                    .forEach(QueueConsumer::end);
+            grantRoom();
+        }
+
+        private void end() {
             knocking.remove(this);
             if (consumers.remove(tag, this)) {
                 guard.node()

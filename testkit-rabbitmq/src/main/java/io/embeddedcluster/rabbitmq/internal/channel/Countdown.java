@@ -11,7 +11,7 @@ public final class Countdown {
         this.whenAllEnded = whenAllEnded;
     }
 
-    /** {@return what one more step must call once, at its end} */
+    /** {@return the action that one more step must run once, at its end} */
     public Runnable add() {
         openCount++;
         return this::countDown;

@@ -14,7 +14,6 @@ import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,9 +32,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deliveries {
 
-    private record Unacked(long tag, QueueLink link, Delivery delivery, long timeoutMillis, long dueMillis) {}
+    /** A queue with one of its consumers. For a get, the consumer has an empty tag and the id 0. */
+    record Source(QueueLink link, String consumerTag, long consumerId) {}
+
+    private record Unacked(long tag, Source source, Delivery delivery, long timeoutMillis, long dueMillis) {
+        QueueLink link() {
+            return source.link();
+        }
+    }
 
     private record Decision(QueueCommand.Settlement how, List<Unacked> deliveries) {}
+
+    /** RabbitMQ settles the gets of a queue first, and then the deliveries of each of its consumers. */
+    private static final Comparator<Unacked> SETTLE_ORDER = Comparator.comparing(
+                    (Unacked each) -> each.link().queue().name().name())
+            .thenComparing(each -> each.source().consumerTag())
+            .thenComparingLong(Unacked::tag);
 
     private final Channel channel;
     private final NodeParts node;
@@ -50,12 +62,29 @@ final class Deliveries {
         this.node = channel.broker.node();
     }
 
-    /** {@return how many deliveries count for a global prefetch count} */
+    /** {@return how many deliveries the queues still wait for} */
     int count() {
         return unacked.size()
                 + uncommitted.stream()
                         .mapToInt(decision -> decision.deliveries().size())
                         .sum();
+    }
+
+    int unsettledCount() {
+        return unacked.size();
+    }
+
+    long lastTag() {
+        return lastTag;
+    }
+
+    /** {@return the id of a cancelled consumer that still has messages} A new consumer with its tag inherits them. */
+    OptionalLong earlierConsumerId(QueueLink link, String consumerTag) {
+        return unacked.values().stream()
+                .map(Unacked::source)
+                .filter(source -> source.link() == link && source.consumerTag().equals(consumerTag))
+                .mapToLong(Source::consumerId)
+                .findFirst();
     }
 
     long nextTag() {
@@ -81,10 +110,11 @@ final class Deliveries {
      * @param timeoutMillis empty if the client acknowledges nothing
      * @param method makes the method from the tag
      */
-    Runnable begin(QueueLink link, Delivery delivery, OptionalLong timeoutMillis, LongFunction<ServerMethod> method) {
+    Runnable begin(Source source, Delivery delivery, OptionalLong timeoutMillis, LongFunction<ServerMethod> method) {
+        QueueLink link = source.link();
         long tag = nextTag();
         timeoutMillis.ifPresent(limit -> add(new Unacked(
-                tag, link, delivery, limit, node.host().clock().millis() + Math.min(limit, Integer.MAX_VALUE))));
+                tag, source, delivery, limit, node.host().clock().millis() + Math.min(limit, Integer.MAX_VALUE))));
         String client = channel.owner.login().client();
         node.watcher().delivered(link.queue(), delivery);
         return () -> {
@@ -147,7 +177,7 @@ final class Deliveries {
         // The client gets no answer. But a fault after this request must wait until the queues have the decision.
         Countdown applied = new Countdown(() -> channel.owner.answer(request, () -> {}));
         if (channel.publishing.isTransactional()) {
-            uncommitted.add(decision);
+            keepUntilCommit(decision);
         } else {
             send(decision, applied);
         }
@@ -155,6 +185,14 @@ final class Deliveries {
         channel.history.giveUp(request);
         channel.owner.finished(request);
         turn.end();
+    }
+
+    /** Equal decisions that follow each other become one decision. */
+    private void keepUntilCommit(Decision decision) {
+        if (uncommitted.isEmpty() || uncommitted.get(uncommitted.size() - 1).how() != decision.how()) {
+            uncommitted.add(new Decision(decision.how(), new ArrayList<>()));
+        }
+        uncommitted.get(uncommitted.size() - 1).deliveries().addAll(decision.deliveries());
     }
 
     private List<Unacked> take(long tag, boolean isMultiple) {
@@ -172,10 +210,16 @@ final class Deliveries {
     }
 
     private void send(Decision decision, Countdown applied) {
-        Map<QueueLink, List<Long>> ids = new LinkedHashMap<>();
-        for (Unacked each : decision.deliveries()) {
-            ids.computeIfAbsent(each.link(), link -> new ArrayList<>())
-                    .add(each.delivery().id());
+        List<Unacked> all = decision.deliveries().size() == 1
+                ? decision.deliveries()
+                : decision.deliveries().stream().sorted(SETTLE_ORDER).toList();
+        List<Long> ids = new ArrayList<>();
+        int consumedCount = 0;
+        for (int i = 0; i < all.size(); i++) {
+            Unacked each = all.get(i);
+            boolean isOfGet = each.source().consumerId() == 0;
+            consumedCount += isOfGet ? 0 : 1;
+            ids.add(each.delivery().id());
             if (decision.how() == QueueCommand.Settlement.ACK) {
                 node.watcher()
                         .acknowledged(
@@ -183,12 +227,13 @@ final class Deliveries {
                                 each.delivery().message(),
                                 channel.owner.login().client());
             }
+            if (isOfGet || i == all.size() - 1 || !all.get(i + 1).source().equals(each.source())) {
+                Runnable done = applied.add();
+                each.link().send(new QueueCommand.Settle(decision.how(), ids), isAccepted -> done.run());
+                ids = new ArrayList<>();
+            }
         }
-        ids.forEach((link, some) -> {
-            Runnable done = applied.add();
-            link.send(new QueueCommand.Settle(decision.how(), some), isAccepted -> done.run());
-        });
-        channel.consuming.grantRoom();
+        channel.consuming.settled(consumedCount);
     }
 
     void recover(Turn turn, ClientMethod.Recover method) {

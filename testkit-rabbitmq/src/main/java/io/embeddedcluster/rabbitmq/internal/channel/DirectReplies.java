@@ -77,7 +77,7 @@ public final class DirectReplies {
     boolean send(Envelope message) {
         boolean isReply = false;
         for (String key : message.exchange().isEmpty() ? message.allKeys() : List.<String>of()) {
-            if (key.startsWith(PREFIX)) {
+            if (key.startsWith(PREFIX) && id(key) != 0) {
                 isReply = true;
                 node.peers().send(Ids.nodeOf(id(key)), Peers.Subject.REPLY, out -> message.write(out.int64(id(key))));
             }

@@ -12,6 +12,8 @@ import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
+import io.embeddedcluster.rabbitmq.internal.wire.Text;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -140,8 +142,9 @@ final class ExchangeMethods {
                     + mode.shown() + "); expected longstr");
         }
         if (!MATCH_MODES.contains(mode.shown())) {
-            throw ReplyCode.PRECONDITION_FAILED.because("Invalid x-match field value <<\"" + mode.shown()
-                    + "\">>; expected all, any, all-with-x, or any-with-x");
+            throw ReplyCode.PRECONDITION_FAILED.because(
+                    "Invalid x-match field value " + Text.erlang(ByteBuffer.wrap(Text.bytes(mode.shown())))
+                            + "; expected all, any, all-with-x, or any-with-x");
         }
     }
 

@@ -56,19 +56,25 @@ record Intake(Envelope message, Table headers) {
         keys.add(method.key());
         keys.addAll(keys(headers, "CC"));
         List<String> hiddenKeys = keys(headers, "BCC");
-        if (headers.get("BCC").isPresent()) {
-            properties = properties.with(Property.HEADERS, headers.without("BCC"));
+        if (!headers.fields().isEmpty()) {
+            properties = properties.withHeaders(headers.without("BCC"));
+        }
+        if (ttlMillis != Envelope.FOR_EVER) {
+            properties = properties.with(Property.EXPIRATION, FieldValue.of(Long.toString(ttlMillis)));
         }
         Envelope message = new Envelope(
                 guard.node().ids().next(),
                 name.name(),
                 keys,
                 hiddenKeys,
-                properties.equals(given) ? content : new Content(properties.toBytes(), content.body()),
+                headers.fields().isEmpty() && properties.equals(given)
+                        ? content
+                        : new Content(properties.toBytes(), content.body()),
                 properties.octet(Property.PRIORITY, 0),
                 properties.octet(Property.DELIVERY_MODE, 0) == PERSISTENT,
                 ttlMillis,
-                false);
+                false,
+                0);
         message.allKeys().forEach(key -> guard.requireTopic(Permission.Access.WRITE, exchange, key));
         properties.text(Property.USER_ID).ifPresent(claimed -> requireUser(claimed, guard));
         return new Intake(message, properties.headers());

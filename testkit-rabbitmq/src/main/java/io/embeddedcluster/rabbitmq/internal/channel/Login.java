@@ -1,7 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.channel;
 
 /**
- * Who uses a connection.
+ * The user of a connection.
  *
  * @param connectionId differs from the id of each other connection
  * @param client the name in a history

@@ -124,7 +124,6 @@ final class Publishing {
         return uncommitted.add(publication);
     }
 
-    /** A queue of a transaction can be deleted before the commit. */
     private void send(Publication publication, Runnable whenEnded) {
         Envelope message = publication.message;
         MessageWatcher.Publisher publisher = new MessageWatcher.Publisher(
@@ -142,10 +141,8 @@ final class Publishing {
             }
         };
         for (QueueDefinition queue : publication.isRefused ? List.<QueueDefinition>of() : publication.queues) {
-            if (node.topology().queue(queue.id()).isPresent()) {
-                publication.openCount++;
-                channel.broker.links().to(queue).publish(message, publisher.asksForConfirm(), completion);
-            }
+            publication.openCount++;
+            channel.broker.links().to(queue).publish(message, publisher.asksForConfirm(), completion);
         }
         completion.done(true);
     }
@@ -195,9 +192,18 @@ final class Publishing {
                 all.forEach(this::answered);
             });
         }));
-        all.forEach(publication -> send(publication, open.add()));
+        for (Publication publication : all) {
+            publication.queues.forEach(this::requirePresent);
+            send(publication, open.add());
+        }
         channel.deliveries.commit();
         open.start();
+    }
+
+    private void requirePresent(QueueDefinition queue) {
+        if (node.topology().queue(queue.id()).isEmpty()) {
+            throw ReplyCode.RESOURCE_ERROR.because("failed to deliver message: " + queue.name() + " is deleted");
+        }
     }
 
     void rollBack(Turn turn) {

@@ -75,7 +75,10 @@ final class QueueMethods {
 
     /** The default type counts only for a queue that can have this type. */
     private Table withType(ClientMethod.DeclareQueue method) {
-        if (method.arguments().get(QueueArguments.TYPE).isPresent()) {
+        if (method.arguments()
+                .get(QueueArguments.TYPE)
+                .filter(type -> !type.shown().equals("undefined"))
+                .isPresent()) {
             return method.arguments();
         }
         String type = guard.host()
@@ -121,17 +124,16 @@ final class QueueMethods {
                     + (method.isAutoDelete() ? "auto-delete" : method.isExclusive() ? "exclusive-owner" : "non-durable")
                     + "' for " + name);
         }
-        create(
-                turn,
-                new QueueDefinition(
-                        node.ids().next(),
-                        name,
-                        kind,
-                        isDurable,
-                        method.isAutoDelete(),
-                        ownerId,
-                        arguments,
-                        members(kind, arguments, method.isExclusive())));
+        QueueDefinition local = new QueueDefinition(
+                node.ids().next(),
+                name,
+                kind,
+                isDurable,
+                method.isAutoDelete(),
+                ownerId,
+                arguments,
+                List.of(node.self()));
+        create(turn, local.withMembers(members(kind, node.topology().effectiveArguments(local), method.isExclusive())));
     }
 
     /** The leader comes first. Of the other nodes, the running nodes with the fewest queues come first. */
@@ -139,6 +141,7 @@ final class QueueMethods {
         boolean isLocal = isExclusive
                 || arguments
                         .text("x-queue-leader-locator")
+                        .or(() -> arguments.text("x-queue-master-locator"))
                         .orElse(node.config().leaderLocator())
                         .equals("client-local");
         long size = kind == QueueKind.CLASSIC

@@ -16,7 +16,7 @@ public final class Request {
     private @Nullable EdgeRequest atEdge;
     private Twist twist = Twist.NONE;
 
-    /** What a fault makes of a message. */
+    /** The change that a fault makes to a message. */
     public enum Twist {
         /** The channel publishes the message. */
         NONE,
@@ -47,7 +47,7 @@ public final class Request {
         return content;
     }
 
-    /** {@return what the rules of the edge have seen; null if the edge had no rules} */
+    /** {@return the request as the rules of the edge have seen it; null if the edge had no rules} */
     public @Nullable EdgeRequest atEdge() {
         return atEdge;
     }

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Joins the frames of one channel to requests: a method, and for a message its header and the parts of its body. */
 final class Assembler {
 
-    /** The class, the weight and the size of the body. */
-    private static final int HEADER_BYTES = 12;
-
     private final int maxBodyBytes;
     private @Nullable ClientMethod publish;
     private @Nullable ByteBuffer properties;
@@ -58,13 +55,12 @@ final class Assembler {
         }
         ByteBuffer known = properties == null ? header(frame) : properties;
         properties = known;
-        if (frame.type() == Frame.BODY) {
+        // A body that is longer than its header says never ends, so the next method fails.
+        if (frame.type() == Frame.BODY && body.sizeBytes() <= bodyBytes) {
             body.add(frame.payload());
         }
-        if (body.sizeBytes() > bodyBytes) {
-            throw ReplyCode.FRAME_ERROR.because("the body has more bytes than its header says");
-        }
-        if (body.sizeBytes() < bodyBytes) {
+
+        if (body.sizeBytes() != bodyBytes) {
             return null;
         }
         publish = null;
@@ -73,16 +69,17 @@ final class Assembler {
     }
 
     private ByteBuffer header(Frame frame) {
-        if (frame.payload().remaining() < HEADER_BYTES) {
-            throw frame.error(ReplyCode.FRAME_ERROR, "unknown_frame");
-        }
+
         FieldReader in = new FieldReader(frame.payload());
         int classId = in.int16();
+        int weight = in.int16();
+        if (weight != 0) {
+            throw unexpected(true);
+        }
         if (classId != Frame.BASIC_CLASS) {
             throw ReplyCode.UNEXPECTED_FRAME.because("expected content header for class " + Frame.BASIC_CLASS
                     + ", got one for class " + classId + " instead");
         }
-        in.int16();
         bodyBytes = in.int64();
         if (Long.compareUnsigned(bodyBytes, maxBodyBytes) > 0) {
             throw ReplyCode.PRECONDITION_FAILED.because("message size " + Long.toUnsignedString(bodyBytes)

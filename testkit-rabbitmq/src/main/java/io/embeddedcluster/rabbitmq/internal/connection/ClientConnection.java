@@ -146,49 +146,61 @@ public final class ClientConnection implements StreamHandler {
             return false;
         }
         if (frame != null) {
-            int code = frame.type() == Frame.METHOD && frame.payload().remaining() >= Integer.BYTES
-                    ? frame.payload().getInt(0)
-                    : 0;
             try {
                 serve(frame);
-            } catch (MalformedFieldException e) {
-                fail(
-                        ReplyCode.FRAME_ERROR.because("cannot decode "
-                                + Text.erlang(frame.payload().position(code == 0 ? 0 : Integer.BYTES))),
-                        code);
             } catch (AmqpException error) {
-                fail(error, code);
+                fail(error, 0);
             }
         }
         return frame != null;
     }
 
     private void serve(Frame frame) {
-        if (frame.type() == Frame.METHOD) {
-            MethodReader.read(frame.payload())
-                    .ifPresentOrElse(method -> serve(frame, method), () -> drop("unknown method"));
-        } else if (state == State.CLOSING || (frame.type() == Frame.HEARTBEAT && frame.channel() == 0)) {
+        if (state == State.CLOSING && (frame.channel() != 0 || frame.type() != Frame.METHOD)) {
             return;
-        } else if (frame.type() != Frame.HEADER && frame.type() != Frame.BODY && frame.type() != Frame.HEARTBEAT) {
-            throw frame.error(ReplyCode.FRAME_ERROR, "unknown_frame");
-        } else if (open == null || frame.channel() == 0 || frame.type() == Frame.HEARTBEAT) {
-            throw frame.error(ReplyCode.UNEXPECTED_FRAME, "unexpected_frame");
-        } else {
+        }
+        if (open == null && frame.channel() != 0) {
+            throw frame.unexpected();
+        }
+        if (!frame.isKnown()) {
+            throw frame.broken("unknown_frame");
+        }
+        if (frame.type() == Frame.METHOD) {
+            serveMethod(frame);
+        } else if ((frame.type() == Frame.HEARTBEAT) != (frame.channel() == 0)) {
+            throw frame.unexpected();
+        } else if (open != null && frame.channel() != 0) {
             open.onContent(frame);
         }
     }
 
+    /** Only an error of the connection's own methods names its method. A channel reports the errors of its methods itself. */
+    private void serveMethod(Frame frame) {
+        int code = frame.payload().getInt(0);
+        try {
+            MethodReader.read(frame.payload())
+                    .ifPresentOrElse(method -> serve(frame, method), () -> drop("unknown method"));
+        } catch (MalformedFieldException e) {
+            fail(
+                    ReplyCode.FRAME_ERROR.because(
+                            "cannot decode " + Text.erlang(frame.payload().position(Integer.BYTES))),
+                    code);
+        } catch (AmqpException error) {
+            fail(error, frame.channel() == 0 ? code : 0);
+        }
+    }
+
     private void serve(Frame frame, ClientMethod method) {
-        if (frame.channel() == 0 && method.id() == MethodId.CONNECTION_CLOSE) {
+        if (frame.channel() == 0
+                && method.id() == MethodId.CONNECTION_CLOSE
+                && (open != null || state == State.CLOSING)) {
             closeOnRequest();
         } else if (state == State.CLOSING) {
-            if (frame.channel() == 0 && method.id() == MethodId.CONNECTION_CLOSE_OK) {
+            if (method.id() == MethodId.CONNECTION_CLOSE_OK) {
                 close();
             }
         } else if (open == null) {
-            if (frame.channel() != 0) {
-                throw frame.error(ReplyCode.UNEXPECTED_FRAME, "unexpected_frame");
-            }
+
             handshake.take(method).ifPresent(this::opened);
         } else if (frame.channel() != 0) {
             open.onMethod(frame.channel(), method);
@@ -352,7 +364,7 @@ public final class ClientConnection implements StreamHandler {
         return stream.peer();
     }
 
-    /** {@return who uses the connection; empty before its handshake has ended} */
+    /** {@return the user of the connection; empty before its handshake has ended} */
     public Optional<Login> login() {
         return Optional.ofNullable(open).map(OpenConnection::login);
     }
@@ -360,5 +372,10 @@ public final class ClientConnection implements StreamHandler {
     /** {@return the channels of an open connection} */
     public List<Channel> channels() {
         return open == null ? List.of() : open.channels();
+    }
+
+    /** {@return the connection as the management API shows it; empty if it is not open} */
+    public Optional<ConnectionView> view() {
+        return Optional.ofNullable(open).filter(any -> state == State.FRAMES).map(OpenConnection::view);
     }
 }

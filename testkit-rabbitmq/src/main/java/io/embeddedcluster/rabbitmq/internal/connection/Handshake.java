@@ -14,7 +14,6 @@ import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import io.embeddedcluster.rabbitmq.internal.wire.Text;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @spec https://www.rabbitmq.com/docs/connections#lifecycle Connection lifecycle
  */
 final class Handshake {
-
-    /** The release whose answers the nodes give. */
-    static final String VERSION = "4.2.5";
 
     static final int HEADER_BYTES = 8;
 
@@ -48,7 +44,7 @@ final class Handshake {
             "direct_reply_to");
 
     /**
-     * What both sides have agreed on.
+     * The result of a handshake.
      *
      * @param name that the client has given its connection, or an empty string
      */
@@ -91,7 +87,9 @@ final class Handshake {
                                         ? "the client speaks AMQP 1.0 (expected: AMQP 0-9-1; from Spring Boot 4.2 on, spring-boot-starter-rabbitmq instead of spring-boot-starter-amqp)"
                                         : "the client has sent " + Text.erlang(bytes)
                                                 + " (expected: the header of AMQP 0-9-1)"));
-        wire.stream().send(StandardCharsets.ISO_8859_1.encode(isOnePointZero ? AMQP_0_9_1 : AMQP_1_0_WITH_SASL));
+        boolean isNear = header.startsWith("AMQP\0\0") && header.charAt(6) >= 9;
+        wire.stream()
+                .send(StandardCharsets.ISO_8859_1.encode(isOnePointZero || isNear ? AMQP_0_9_1 : AMQP_1_0_WITH_SASL));
         return false;
     }
 
@@ -100,12 +98,12 @@ final class Handshake {
         CAPABILITIES.forEach(name -> capabilities.put(name, new FieldValue.Flag(true)));
         return Table.EMPTY
                 .with("capabilities", new Table(capabilities))
-                .with("cluster_name", node.config().clusterName())
+                .with("cluster_name", node.clusterName())
                 .with("copyright", "")
                 .with("information", "A node of the Embedded Cluster Testkit")
                 .with("platform", "Java")
                 .with("product", "RabbitMQ")
-                .with("version", VERSION);
+                .with("version", RabbitConfig.VERSION);
     }
 
     /** {@return whether the client gets this error, or only the end of its socket} */
@@ -163,7 +161,9 @@ final class Handshake {
             case "PLAIN" -> {
                 byte[] response = new byte[start.response().remaining()];
                 start.response().duplicate().get(response);
-                yield Arrays.stream(Text.of(response).split("\0", -1)).skip(1).toList();
+                List<String> parts = List.of(Text.of(response).split("\0", -1));
+                // The first part would name another user to act as.
+                yield parts.get(0).isEmpty() ? parts.subList(1, parts.size()) : List.<String>of();
             }
             case "AMQPLAIN" -> {
                 Table table = Table.read(new FieldReader(start.response()));
@@ -199,9 +199,9 @@ final class Handshake {
         }
         wire.write(0, ServerMethod.Fixed.CONNECTION_OPEN_OK);
         String name = start.properties().text("connection_name").orElse("");
-        String address = wire.stream().peer().substring(wire.stream().peer().lastIndexOf(' ') + 1);
+
         return new Agreement(
-                new Login(node.ids().next(), user, virtualHost, name.isEmpty() ? address : name, false),
+                new Login(node.ids().next(), user, virtualHost, name.isEmpty() ? wire.peerAddress() : name, false),
                 name,
                 start,
                 chosen);

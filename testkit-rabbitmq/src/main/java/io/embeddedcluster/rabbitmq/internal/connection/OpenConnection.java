@@ -58,6 +58,7 @@ final class OpenConnection implements ChannelOwner {
     private final Wire wire;
     private final Handshake.Agreement agreement;
     private final Outbox outbox;
+    private final long openedMillis;
 
     private final Map<Integer, Lane> lanes = new TreeMap<>();
     private long unfinishedBytes;
@@ -71,7 +72,20 @@ final class OpenConnection implements ChannelOwner {
         this.node = broker.node();
         this.wire = wire;
         this.agreement = agreement;
+        this.openedMillis = node.host().clock().wallMillis();
         this.outbox = new Outbox(node.host(), wire.stream()::send, socket::reset);
+    }
+
+    ConnectionView view() {
+        return new ConnectionView(
+                login(),
+                wire.peerAddress(),
+                wire.stream().localAddress(),
+                openedMillis,
+                agreement.client(),
+                agreement.limits(),
+                isBlocked,
+                channels().stream().flatMap(each -> each.view().stream()).toList());
     }
 
     int heartbeatSeconds() {

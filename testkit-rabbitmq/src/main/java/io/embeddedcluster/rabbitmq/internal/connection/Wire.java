@@ -6,7 +6,7 @@ import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.wire.FrameWriter;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 
-/** What a node sends on one socket. All frames of one turn of the event loop leave together. */
+/** The frames that a node sends on one socket. All frames of one turn of the event loop leave together. */
 final class Wire {
 
     private final Host host;
@@ -22,6 +22,11 @@ final class Wire {
 
     Stream stream() {
         return stream;
+    }
+
+    /** {@return the client's end of the socket, as {@code host:port}} */
+    String peerAddress() {
+        return stream.peer().substring(stream.peer().lastIndexOf(' ') + 1);
     }
 
     int frameMaxBytes() {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 
 /**
@@ -34,6 +35,10 @@ public final class QueueLink implements Notice.Receiver {
 
     private final NodeParts node;
     private final QueueDefinition queue;
+
+    /** Gives 0 if this node knows no leader. */
+    private final IntSupplier leader;
+
     private final Map<Long, Open> open = new LinkedHashMap<>();
     private final Map<Long, Consumer<Notice.Result>> calls = new LinkedHashMap<>();
     private final Map<Long, Recipient> recipients = new LinkedHashMap<>();
@@ -48,12 +53,12 @@ public final class QueueLink implements Notice.Receiver {
     /** Whether the queue still keeps a delivery that this node has seen. */
     private boolean owesReport;
 
-    /** 0 if this node knows no leader. */
-    private int leader;
+    /** Whether the link has sent its oldest batch again, so that the later batches may be lost too. */
+    private boolean hasRepeated;
 
     private boolean isDeleted;
 
-    QueueLink(NodeParts node, QueueDefinition queue, int leader) {
+    QueueLink(NodeParts node, QueueDefinition queue, IntSupplier leader) {
         this.node = node;
         this.queue = queue;
         this.leader = leader;
@@ -67,7 +72,7 @@ public final class QueueLink implements Notice.Receiver {
 
     /** {@return whether this node knows a leader that it reaches} */
     public boolean hasLeader() {
-        return leader != 0;
+        return leader.getAsInt() != 0;
     }
 
     private boolean isUsable() {
@@ -158,13 +163,18 @@ public final class QueueLink implements Notice.Receiver {
     }
 
     private void transmit(Open each) {
-        node.peers().send(leader, Peers.Subject.BATCH, out -> each.batch().write(out.int64(queue.id())));
+        node.peers()
+                .send(
+                        leader.getAsInt(),
+                        Peers.Subject.BATCH,
+                        out -> each.batch().write(out.int64(queue.id())));
     }
 
-    /** A leader drops batches while it hands its role over, and may keep its role nevertheless. */
+    /** A leader drops batches while it hands its role over, and may keep its role nevertheless. The oldest batch finds this out. */
     void tick() {
-        if (queue.isQuorum() && seenCount == seenCountAtLastTick && !open.isEmpty()) {
-            open.values().forEach(this::transmit);
+        if (queue.isQuorum() && seenCount == seenCountAtLastTick && !open.isEmpty() && hasLeader()) {
+            hasRepeated = true;
+            transmit(open.values().iterator().next());
         }
         seenCountAtLastTick = seenCount;
         if (owesReport) {
@@ -172,9 +182,8 @@ public final class QueueLink implements Notice.Receiver {
         }
     }
 
-    void leaderChanged(int other) {
-        leader = other;
-        if (leader != 0 && queue.isQuorum() && !open.isEmpty() && !node.keeps(Promise.RESEND_TO_NEW_LEADER)) {
+    void leaderChanged() {
+        if (hasLeader() && queue.isQuorum() && !open.isEmpty() && !node.keeps(Promise.RESEND_TO_NEW_LEADER)) {
             open.values().forEach(each -> each.batch().commands().removeIf(QueueCommand.Enqueue.class::isInstance));
         }
         open.values().forEach(this::transmit);
@@ -193,6 +202,10 @@ public final class QueueLink implements Notice.Receiver {
     @Override
     public void on(Notice.Done done) {
         Open batch = open.remove(done.batchNumber());
+        if (hasRepeated) {
+            hasRepeated = false;
+            open.values().forEach(this::transmit);
+        }
         if (batch != null) {
             Set<Long> refused = done.refusedMessageIds().isEmpty() ? Set.of() : new TreeSet<>(done.refusedMessageIds());
             batch.waiters().forEach(waiter -> waiter.completion().done(!refused.contains(waiter.messageId())));

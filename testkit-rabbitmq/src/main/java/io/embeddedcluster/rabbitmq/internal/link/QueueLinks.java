@@ -15,6 +15,8 @@ public final class QueueLinks {
     /** A node of 0 means that the leader of this term has resigned or is down. */
     private record Leadership(int node, long term) {}
 
+    private static final Leadership NONE = new Leadership(0, 0);
+
     private final NodeParts node;
     private final Map<Long, QueueLink> links = new LinkedHashMap<>();
     private final Map<Long, Leadership> leaders = new LinkedHashMap<>();
@@ -40,7 +42,7 @@ public final class QueueLinks {
 
     /** {@return the link to a queue of the present topology} */
     public QueueLink to(QueueDefinition queue) {
-        return links.computeIfAbsent(queue.id(), id -> new QueueLink(node, queue, leaderOf(id)));
+        return links.computeIfAbsent(queue.id(), id -> new QueueLink(node, queue, () -> leaderOf(id)));
     }
 
     private Optional<QueueLink> link(long queueId) {
@@ -49,11 +51,11 @@ public final class QueueLinks {
 
     /** {@return the number of the node that leads a queue, as far as this node knows; 0 for no node} */
     public int leaderOf(long queueId) {
-        return leaders.getOrDefault(queueId, new Leadership(0, 0)).node();
+        return leaders.getOrDefault(queueId, NONE).node();
     }
 
     private void announced(long queueId, Leadership claim, boolean leads) {
-        Leadership known = leaders.getOrDefault(queueId, new Leadership(0, 0));
+        Leadership known = leaders.getOrDefault(queueId, NONE);
         if (leads ? known.node() == 0 || claim.term() >= known.term() : known.node() == claim.node()) {
             change(queueId, leads ? claim : new Leadership(0, known.term()));
         }
@@ -61,7 +63,7 @@ public final class QueueLinks {
 
     private void change(long queueId, Leadership leadership) {
         leaders.put(queueId, leadership);
-        link(queueId).ifPresent(link -> link.leaderChanged(leadership.node()));
+        link(queueId).ifPresent(QueueLink::leaderChanged);
     }
 
     private void lost(int peer) {

@@ -37,14 +37,9 @@ public record DeadLetter(Envelope message, Table headers, List<Table> deaths) {
                     .with(prefix + "queue", death.queue())
                     .with(prefix + "reason", death.reason().word());
         }
-        if (death.key().isPresent()) {
-            headers = headers.without("CC");
-        }
+
         Content content = new Content(
-                properties
-                        .without(Property.EXPIRATION)
-                        .with(Property.HEADERS, headers)
-                        .toBytes(),
+                properties.without(Property.EXPIRATION).withHeaders(headers).toBytes(),
                 old.content().body());
         Envelope message = new Envelope(
                 id,
@@ -55,7 +50,8 @@ public record DeadLetter(Envelope message, Table headers, List<Table> deaths) {
                 old.priority(),
                 old.isPersistent(),
                 Envelope.FOR_EVER,
-                true);
+                true,
+                old.failedCount());
         return new DeadLetter(message, headers, deaths);
     }
 
@@ -78,17 +74,16 @@ public record DeadLetter(Envelope message, Table headers, List<Table> deaths) {
     }
 
     private static Table first(Envelope old, MessageProperties properties, Death death) {
-        Table entry = Table.EMPTY
+        return properties
+                .text(Property.EXPIRATION)
+                .map(text -> Table.EMPTY.with("original-expiration", text))
+                .orElse(Table.EMPTY)
                 .with("count", FieldValue.of(1))
                 .with("reason", death.reason().word())
                 .with("queue", death.queue())
                 .with("time", new FieldValue.Timestamp(TimeUnit.MILLISECONDS.toSeconds(death.wallMillis())))
                 .with("exchange", old.exchange())
                 .with("routing-keys", FieldValue.of(old.keys()));
-        return properties
-                .text(Property.EXPIRATION)
-                .map(text -> entry.with("original-expiration", text))
-                .orElse(entry);
     }
 
     /** {@return whether the message has died in this queue before, and no consumer has rejected it since then} The queue does not get it. */

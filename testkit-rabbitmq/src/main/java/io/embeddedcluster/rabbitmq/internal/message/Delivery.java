@@ -5,7 +5,6 @@ import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
 import io.embeddedcluster.rabbitmq.internal.wire.MessageProperties;
-import io.embeddedcluster.rabbitmq.internal.wire.Property;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
 
 /**
@@ -35,7 +34,6 @@ public record Delivery(long id, Envelope message, boolean isRedelivered, int ret
         MessageProperties properties = message.properties();
         Table headers = properties.headers().with("x-delivery-count", FieldValue.of(returnCount));
         return new Content(
-                properties.with(Property.HEADERS, headers).toBytes(),
-                message.content().body());
+                properties.withHeaders(headers).toBytes(), message.content().body());
     }
 }

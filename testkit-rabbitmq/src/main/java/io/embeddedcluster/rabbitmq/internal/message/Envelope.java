@@ -15,6 +15,8 @@ import java.util.List;
  * @param hiddenKeys the keys of the header {@code BCC}, which the content no longer has
  * @param ttlMillis the property {@code expiration}, or {@link #FOR_EVER}
  * @param hasDied whether a queue has written the header {@code x-death}, and not the publisher
+ * @param failedCount how often quorum queues have taken the message back because of a rejection without requeue or a lost channel. A later
+ *     quorum queue marks even its first delivery with this count
  */
 public record Envelope(
         long id,
@@ -25,7 +27,8 @@ public record Envelope(
         int priority,
         boolean isPersistent,
         long ttlMillis,
-        boolean hasDied) {
+        boolean hasDied,
+        int failedCount) {
 
     /** The time to live of a message that does not expire. */
     public static final long FOR_EVER = Long.MAX_VALUE;
@@ -41,7 +44,8 @@ public record Envelope(
                 in.octet(),
                 in.flag(),
                 in.int64(),
-                in.flag());
+                in.flag(),
+                in.int32());
     }
 
     /** Writes what {@link #read} reads. */
@@ -52,11 +56,18 @@ public record Envelope(
                 .octet(priority)
                 .flag(isPersistent)
                 .int64(ttlMillis)
-                .flag(hasDied);
+                .flag(hasDied)
+                .int32(failedCount);
     }
 
     private static void writeKey(String key, FieldWriter out) {
         out.longText(key);
+    }
+
+    /** {@return this message after one more failed delivery} */
+    public Envelope failed() {
+        return new Envelope(
+                id, exchange, keys, hiddenKeys, content, priority, isPersistent, ttlMillis, hasDied, failedCount + 1);
     }
 
     /** {@return the routing key that a consumer sees} */

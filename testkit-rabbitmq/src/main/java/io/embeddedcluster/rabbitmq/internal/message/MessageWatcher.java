@@ -7,7 +7,7 @@ import java.util.Set;
 /** Learns what happens to each message, for the checks. Threading: the event loops of all nodes, several at a time. */
 public interface MessageWatcher {
 
-    /** What the publisher of a message learns. */
+    /** The answer that the publisher of a message gets. */
     enum Receipt {
         /** The confirm, or the answer to the commit, has left the node. */
         CONFIRMED,
@@ -18,7 +18,7 @@ public interface MessageWatcher {
     }
 
     /**
-     * Who sends a message.
+     * The sender of a message.
      *
      * @param id of the channel; 0 if a queue sends a dead letter
      * @param client the name in a history

@@ -10,6 +10,8 @@ public enum Promise {
     NACK_IF_REFUSED,
     /** A node sends its open messages again to the new leader of a queue, and does not take them as stored. */
     RESEND_TO_NEW_LEADER,
+    /** A queue stores a message once, even if a node sends its batch again. */
+    STORE_ONCE,
     /** A queue hands out its oldest message first. */
     OLDEST_FIRST,
     /** A queue takes back the unacknowledged messages of a closed channel. */

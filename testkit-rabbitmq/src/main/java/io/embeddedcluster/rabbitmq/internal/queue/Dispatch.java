@@ -10,12 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /** Hands the ready messages of one queue to its consumers, and keeps each message until its channel has settled it. */
 final class Dispatch {
-
-    /** A quorum queue takes this prefetch count for no limit. */
-    private static final int MOST_QUORUM_PREFETCH = 2_000;
 
     final Subscribers subscribers;
     private final QueueState queue;
@@ -45,12 +43,29 @@ final class Dispatch {
         return (int) subscribers.all().stream().filter(this::isReachable).count();
     }
 
+    /** A quorum queue leaves its waiting consumers out. It also counts each get and each cancelled consumer that still has a message. */
+    int declaredConsumerCount() {
+        if (!queue.definition().isQuorum()) {
+            return consumerCount();
+        }
+        long gets = held.values().stream().filter(Held::isOfGet).count();
+        return (int) (gets
+                + LongStream.concat(
+                                subscribers.servedIds(),
+                                held.values().stream()
+                                        .filter(each -> !each.isOfGet())
+                                        .mapToLong(Held::consumerId))
+                        .distinct()
+                        .count());
+    }
+
     private boolean isReachable(Subscriber subscriber) {
         return !queue.session(subscriber.node).isSuspected;
     }
 
     /** Delivers messages as long as a consumer takes them. */
     void serve() {
+        subscribers.activate(this::isReachable);
         while (queue.hasNext()) {
             Subscriber subscriber = subscribers.next(this::isReachable, this::takes);
             if (subscriber == null) {
@@ -68,10 +83,7 @@ final class Dispatch {
     }
 
     private boolean takes(Subscriber subscriber) {
-        if (!subscriber.hasRoom()
-                || (queue.definition().isQuorum()
-                        && subscriber.subscription.prefetchCount() == 0
-                        && subscriber.heldCount >= MOST_QUORUM_PREFETCH)) {
+        if (!subscriber.hasRoom() || subscribers.credit(subscriber) <= 0) {
             return false;
         }
         if (subscriber.gate == Subscriber.Gate.CLOSED) {
@@ -83,12 +95,10 @@ final class Dispatch {
 
     private Delivery handOut(int node, long channelId, long consumerId, boolean needsAck) {
         Stored stored = queue.ready.take();
-        boolean isRedelivered = stored.returnCount() > 0 && effects.keeps(Promise.MARK_REDELIVERY);
-        Delivery delivery = new Delivery(
-                nextDeliveryId++,
-                stored.message(),
-                isRedelivered,
-                queue.definition().isQuorum() ? stored.returnCount() : 0);
+        boolean isQuorum = queue.definition().isQuorum();
+        int count = stored.returnCount() == 0 && isQuorum ? stored.message().failedCount() : stored.returnCount();
+        boolean isRedelivered = count > 0 && effects.keeps(Promise.MARK_REDELIVERY);
+        Delivery delivery = new Delivery(nextDeliveryId++, stored.message(), isRedelivered, isQuorum ? count : 0);
         if (needsAck) {
             held.put(delivery.id(), new Held(delivery.id(), stored, node, channelId, consumerId));
         } else {
@@ -98,7 +108,9 @@ final class Dispatch {
     }
 
     Optional<Delivery> take(QueueCommand.Take get, int node) {
-        return queue.hasNext() ? Optional.of(handOut(node, get.channelId(), 0, get.needsAck())) : Optional.empty();
+        return queue.hasNext()
+                ? Optional.of(handOut(node, get.channelId(), -get.tag(), get.needsAck()))
+                : Optional.empty();
     }
 
     void settle(long deliveryId, QueueCommand.Settlement how) {
@@ -114,21 +126,33 @@ final class Dispatch {
                     queue.ready.giveBack(message.stored().returned());
                 }
             }
-            case DISCARD -> queue.remove(message.stored(), Removal.REJECTED);
+            case DISCARD -> queue.remove(failed(message), Removal.REJECTED);
             case REQUEUE -> queue.requeue(message.stored(), true);
         }
     }
 
     private void release(Held message) {
         held.remove(message.deliveryId());
-        subscribers.get(message.consumerId()).ifPresent(subscriber -> subscriber.heldCount--);
+        subscribers.get(message.consumerId()).ifPresent(subscribers::release);
+        if (queue.definition().isQuorum()) {
+            queue.used();
+        }
+    }
+
+    private Stored failed(Held message) {
+        return queue.definition().isQuorum() ? message.stored().failed() : message.stored();
     }
 
     Notice.Status subscribe(QueueCommand.Subscribe call, int node) {
         if (!subscribers.admits(call.subscription())) {
             return Notice.Status.IN_USE;
         }
-        limit(subscribers.add(call.subscription(), node), call.isLimited());
+        long heldCount = queue.definition().isQuorum()
+                ? held.values().stream()
+                        .filter(each -> each.consumerId() == call.subscription().id())
+                        .count()
+                : 0;
+        limit(subscribers.add(call.subscription(), node, (int) heldCount), call.isLimited());
         return Notice.Status.OK;
     }
 
@@ -144,12 +168,14 @@ final class Dispatch {
     }
 
     void takeBack(Predicate<Held> which, Promise promise) {
-        for (Held message : held.values().stream().filter(which).toList()) {
+        for (Held message :
+                held.values().stream().filter(which).sorted(Held.RETURN_ORDER).toList()) {
             release(message);
             if (effects.keeps(promise)) {
-                queue.requeue(message.stored(), false);
+                queue.requeue(failed(message), false);
             }
         }
+        queue.afterRequeue();
     }
 
     void limit(long channelId, boolean isLimited) {
@@ -159,8 +185,7 @@ final class Dispatch {
     }
 
     private static void limit(Subscriber subscriber, boolean isLimited) {
-        subscriber.gate =
-                isLimited && subscriber.subscription.needsAck() ? Subscriber.Gate.CLOSED : Subscriber.Gate.NONE;
+        subscriber.gate = isLimited ? Subscriber.Gate.CLOSED : Subscriber.Gate.NONE;
     }
 
     void grant(long consumerId, Session sender) {

@@ -2,13 +2,23 @@ package io.embeddedcluster.rabbitmq.internal.queue;
 
 import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
+import java.util.Comparator;
 
 /**
  * A message that a channel has got and not settled.
  *
- * @param consumerId 0 after a get
+ * @param consumerId after a get, the negative delivery tag
  */
 record Held(long deliveryId, Stored stored, int node, long channelId, long consumerId) {
+
+    /** The order in which a quorum queue takes the messages of a channel back: by consumers, and then the gets by their tags as texts. */
+    static final Comparator<Held> RETURN_ORDER = Comparator.comparingLong(
+                    (Held each) -> each.isOfGet() ? Long.MAX_VALUE : each.consumerId)
+            .thenComparing(each -> each.isOfGet() ? Long.toString(-each.consumerId) : "");
+
+    boolean isOfGet() {
+        return consumerId < 0;
+    }
 
     static Held read(FieldReader in) {
         return new Held(in.int64(), Stored.read(in), in.octet(), in.int64(), in.int64());

@@ -6,7 +6,7 @@ import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
 import java.util.List;
 import java.util.Optional;
 
-/** What a queue tells a node. */
+/** A message from a queue to a node. */
 public sealed interface Notice {
 
     /** Calls the method of the receiver for this notice. */

@@ -7,7 +7,7 @@ import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node asks of a queue. A {@link Call} gets a {@link Notice.Result}. */
+/** A request from a node to a queue. A {@link Call} gets a {@link Notice.Result}. */
 public sealed interface QueueCommand {
 
     /** Changes a queue that is not deleted. */
@@ -25,7 +25,7 @@ public sealed interface QueueCommand {
             case 'w' -> new Written(in.int64(), in.int32());
             case '+' -> new Subscribe(in.int64(), Subscription.read(in), in.flag());
             case '-' -> new Unsubscribe(in.int64(), in.int64());
-            case 'g' -> new Take(in.int64(), in.int64(), in.flag());
+            case 'g' -> new Take(in.int64(), in.int64(), in.int64(), in.flag());
             case '#' -> new Count(in.int64());
             case 'p' -> new Purge(in.int64());
             case 'd' -> new Delete(in.int64(), in.flag(), in.flag());
@@ -46,14 +46,14 @@ public sealed interface QueueCommand {
         long callId();
     }
 
-    /** What a consumer has decided about a message. */
+    /** The decision of a consumer about a message. */
     enum Settlement {
         ACK,
         REQUEUE,
         DISCARD
     }
 
-    /** What the leader knows about the node of a session. */
+    /** The state of the node of a session, as the leader sees it. */
     enum Reach {
         /** The node answers. */
         UP,
@@ -82,6 +82,7 @@ public sealed interface QueueCommand {
         @Override
         public void apply(QueueState queue, Session sender) {
             deliveryIds.forEach(id -> queue.dispatch.settle(id, how));
+            queue.afterRequeue();
         }
 
         @Override
@@ -131,16 +132,16 @@ public sealed interface QueueCommand {
         }
     }
 
-    /** Takes one message, for a get. */
-    record Take(long callId, long channelId, boolean needsAck) implements Call {
+    /** Takes one message, for a get that will have this delivery tag. */
+    record Take(long callId, long channelId, long tag, boolean needsAck) implements Call {
         @Override
         public void apply(QueueState queue, Session sender) {
-            sender.tell(queue.counts(callId, queue.dispatch.take(this, sender.node())));
+            sender.tell(queue.take(this, sender.node()));
         }
 
         @Override
         public void write(FieldWriter out) {
-            out.octet('g').int64(callId).int64(channelId).flag(needsAck);
+            out.octet('g').int64(callId).int64(channelId).int64(tag).flag(needsAck);
         }
     }
 
@@ -148,7 +149,7 @@ public sealed interface QueueCommand {
     record Count(long callId) implements Call {
         @Override
         public void apply(QueueState queue, Session sender) {
-            sender.tell(queue.counts(callId, Optional.empty()));
+            sender.tell(queue.counts(callId));
         }
 
         @Override

@@ -4,7 +4,7 @@ import io.embeddedcluster.rabbitmq.internal.message.Envelope;
 import io.embeddedcluster.rabbitmq.internal.message.Promises;
 import io.embeddedcluster.rabbitmq.internal.message.Removal;
 
-/** What a {@link QueueState} needs from its node. */
+/** The services that a {@link QueueState} needs from its node. */
 public interface QueueEffects extends Promises {
 
     /** The queue has a new message. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -120,6 +121,14 @@ public final class QueueState {
             return null;
         }
         if (batch.number() != session.lastBatchNumber + 1) {
+            for (QueueCommand command : batch.commands()) {
+                if (batch.number() <= session.lastBatchNumber
+                        && !isDeleted
+                        && command instanceof QueueCommand.Enqueue again
+                        && !effects.keeps(Promise.STORE_ONCE)) {
+                    store(again.message());
+                }
+            }
             return null;
         }
         session.lastBatchNumber++;
@@ -129,13 +138,18 @@ public final class QueueState {
 
     void enqueue(QueueCommand.Enqueue command) {
         Envelope message = command.message();
-        if (refuses(message)) {
+        if (refuses(command)) {
             refusedIds.add(message.id());
             if (settings.deadLettersRefused()) {
                 effects.died(message, Removal.MAXLEN);
             }
             return;
         }
+        store(message);
+        needsSync |= command.needsConfirm() && message.isPersistent();
+    }
+
+    private void store(Envelope message) {
         Stored stored = new Stored(
                 message,
                 nextPosition,
@@ -147,7 +161,6 @@ public final class QueueState {
             ready.addFirst(stored);
         }
         count(stored);
-        needsSync |= command.needsConfirm() && message.isPersistent();
         effects.stored(stored);
     }
 
@@ -156,11 +169,12 @@ public final class QueueState {
         heapBytes += stored.message().bodyBytes() + OVERHEAD_BYTES;
     }
 
-    /** A quorum queue refuses messages only after it has gone beyond its limit. */
-    private boolean refuses(Envelope message) {
+    /** A quorum queue refuses messages only after it has gone beyond its limit, and never a dead letter that waits for no confirm. */
+    private boolean refuses(QueueCommand.Enqueue command) {
+        Envelope message = command.message();
         return settings.refusesWhenFull()
                 && (definition.isQuorum()
-                        ? isFull
+                        ? isFull && (command.needsConfirm() || !message.hasDied())
                         : settings.isExceededBy(ready.count() + 1L, ready.bodyBytes() + message.bodyBytes()));
     }
 
@@ -184,6 +198,13 @@ public final class QueueState {
     private void expireBefore(long millis) {
         for (Stored next = ready.next(); next != null && next.expiresAtMillis() < millis; next = ready.next()) {
             remove(ready.take(), Removal.EXPIRED);
+        }
+    }
+
+    /** A classic queue applies its limits to the messages that have come back before its consumers can take them. */
+    void afterRequeue() {
+        if (!definition.isQuorum()) {
+            keepLimits();
         }
     }
 
@@ -258,11 +279,28 @@ public final class QueueState {
         return new Notice.Result(call.callId(), Notice.Status.OK, purge(), 0, Optional.empty());
     }
 
-    /** A get and a declaration count as a use of the queue. */
-    Notice.Result counts(long callId, Optional<Delivery> delivery) {
-        lastUsedMillis = nowMillis;
+    /** After a get that needs an acknowledgement, a quorum queue counts before the next message expires. */
+    Notice.Result take(QueueCommand.Take get, int node) {
+        used();
+        Optional<Delivery> delivery = dispatch.take(get, node);
+        if (!definition.isQuorum() || !get.needsAck()) {
+            expireBefore(nowMillis + 1);
+        }
+        return new Notice.Result(get.callId(), Notice.Status.OK, ready.count(), 0, delivery);
+    }
+
+    /** A declaration counts as a use of a classic queue, but not of a quorum queue. */
+    Notice.Result counts(long callId) {
+        if (!definition.isQuorum()) {
+            used();
+        }
         expireBefore(nowMillis + 1);
-        return new Notice.Result(callId, Notice.Status.OK, ready.count(), dispatch.consumerCount(), delivery);
+        return new Notice.Result(
+                callId, Notice.Status.OK, ready.count(), dispatch.declaredConsumerCount(), Optional.empty());
+    }
+
+    void used() {
+        lastUsedMillis = nowMillis;
     }
 
     void lastConsumerHasGone() {
@@ -276,6 +314,7 @@ public final class QueueState {
 
     private long unusedAtMillis() {
         return dispatch.subscribers.all().isEmpty()
+                        && (!definition.isQuorum() || dispatch.held().isEmpty())
                 ? QueueSettings.after(lastUsedMillis, settings.unusedMillis())
                 : Long.MAX_VALUE;
     }
@@ -366,6 +405,11 @@ public final class QueueState {
     /** {@return how many consumers the queue has on nodes that answer} */
     public int consumerCount() {
         return dispatch.consumerCount();
+    }
+
+    /** {@return the consumer that has the turn in a queue with a single active consumer} */
+    public OptionalLong singleActiveConsumerId() {
+        return dispatch.subscribers.activeId();
     }
 
     /** {@return all messages: first the unacknowledged messages, and then the ready messages in the order in which consumers would get them} */

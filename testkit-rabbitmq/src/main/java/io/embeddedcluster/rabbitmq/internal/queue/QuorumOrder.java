@@ -26,7 +26,8 @@ final class QuorumOrder extends ReadyMessages {
 
     @Override
     Deque<Stored> laneOf(Stored stored) {
-        return stored.message().priority() > MOST_NORMAL_PRIORITY ? high : normal;
+        // A message that goes back to the tail loses its priority.
+        return stored.message().priority() > MOST_NORMAL_PRIORITY && stored.returnCount() == 0 ? high : normal;
     }
 
     @Override

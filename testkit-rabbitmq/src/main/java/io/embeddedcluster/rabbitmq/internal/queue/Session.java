@@ -9,7 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * What a queue keeps for one node. A notice stays here until the node has seen it, so a new leader can send it again. This is why a publisher and a
+ * The state that a queue keeps for one node. A notice stays here until the node has seen it, so a new leader can send it again. This is why a publisher and a
  * consumer on another node do not notice the death of a leader.
  */
 public final class Session {

@@ -24,6 +24,11 @@ public record Stored(Envelope message, long position, long expiresAtMillis, int 
         out.int64(position).int64(expiresAtMillis).int32(returnCount);
     }
 
+    /** {@return this message after one more failed delivery} */
+    Stored failed() {
+        return new Stored(message.failed(), position, expiresAtMillis, returnCount);
+    }
+
     /** {@return this message after it has come back once more} */
     public Stored returned() {
         return new Stored(message, position, expiresAtMillis, returnCount + 1);

@@ -30,17 +30,16 @@ public final class Subscriber {
     final Subscription subscription;
     final int node;
 
-    /** The order in which the consumers have come. */
-    final long arrival;
-
     int heldCount;
     int unwrittenUnits;
     Gate gate = Gate.NONE;
 
-    Subscriber(Subscription subscription, int node, long arrival) {
+    /** Whether a classic queue has passed this consumer over because of its prefetch count. */
+    boolean hasLostItsPlace;
+
+    Subscriber(Subscription subscription, int node) {
         this.subscription = subscription;
         this.node = node;
-        this.arrival = arrival;
     }
 
     /** {@return how much of the window of its consumer a message needs} */
@@ -48,20 +47,19 @@ public final class Subscriber {
         return 1 + message.bodyBytes() / BYTES_OF_A_UNIT;
     }
 
-    /** {@return whether neither the prefetch count nor the socket holds the next message back} */
+    /** {@return whether the socket takes the next message} */
     boolean hasRoom() {
-        return unwrittenUnits < WINDOW_UNITS
-                && (subscription.prefetchCount() == 0 || heldCount < subscription.prefetchCount());
+        return unwrittenUnits < WINDOW_UNITS;
     }
 
     /** Only quorum queues have snapshots, and their consumers have no gates. */
     void write(FieldWriter out) {
         subscription.write(out);
-        out.octet(node).int64(arrival).int32(heldCount).int32(unwrittenUnits);
+        out.octet(node).int32(heldCount).int32(unwrittenUnits);
     }
 
     static Subscriber read(FieldReader in) {
-        Subscriber subscriber = new Subscriber(Subscription.read(in), in.octet(), in.int64());
+        Subscriber subscriber = new Subscriber(Subscription.read(in), in.octet());
         subscriber.heldCount = in.int32();
         subscriber.unwrittenUnits = in.int32();
         return subscriber;

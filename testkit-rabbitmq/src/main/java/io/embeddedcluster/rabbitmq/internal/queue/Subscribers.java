@@ -3,12 +3,14 @@ package io.embeddedcluster.rabbitmq.internal.queue;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,15 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @spec https://www.rabbitmq.com/docs/consumer-priority Consumer priorities
  */
 final class Subscribers {
+    /** A quorum queue takes this prefetch count for no limit. */
+    private static final int MOST_QUORUM_PREFETCH = 2_000;
 
     private final QueueDefinition queue;
     private final boolean hasSingleActive;
 
-    /** The consumer that has waited longest for a message comes first. */
-    private final Map<Long, Subscriber> all = new LinkedHashMap<>();
+    /** The consumer whose turn comes next is the first. With a single active consumer, the order of arrival within each priority. */
+    private final List<Subscriber> line = new ArrayList<>();
 
     private long activeId;
-    private long arrivalCount;
 
     Subscribers(QueueDefinition queue) {
         this.queue = queue;
@@ -34,11 +37,25 @@ final class Subscribers {
     }
 
     Collection<Subscriber> all() {
-        return all.values();
+        return line;
     }
 
     Optional<Subscriber> get(long id) {
-        return Optional.ofNullable(all.get(id));
+        for (Subscriber each : line) {
+            if (each.subscription.id() == id) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
+    }
+
+    OptionalLong activeId() {
+        return activeId == 0 ? OptionalLong.empty() : OptionalLong.of(activeId);
+    }
+
+    /** {@return the ids of the consumers that do not wait for a single active consumer} */
+    LongStream servedIds() {
+        return hasSingleActive ? activeId().stream() : line.stream().mapToLong(each -> each.subscription.id());
     }
 
     /** A quorum queue takes the flag {@code exclusive}, and does not obey it. */
@@ -47,19 +64,50 @@ final class Subscribers {
             return true;
         }
         return subscription.isExclusive()
-                ? all.isEmpty() && !hasSingleActive
-                : all.values().stream().noneMatch(other -> other.subscription.isExclusive());
+                ? line.isEmpty() && !hasSingleActive
+                : line.stream().noneMatch(other -> other.subscription.isExclusive());
     }
 
-    Subscriber add(Subscription subscription, int node) {
-        Subscriber subscriber = new Subscriber(subscription, node, arrivalCount++);
-        all.put(subscription.id(), subscriber);
+    /** @param heldCount the messages that the consumer inherits from a cancelled consumer */
+    Subscriber add(Subscription subscription, int node, int heldCount) {
+        Subscriber subscriber = new Subscriber(subscription, node);
+        subscriber.heldCount = Math.min(heldCount, credit(subscriber));
+        lineUp(subscriber);
         return subscriber;
+    }
+
+    /** Puts a consumer behind the other consumers of its priority. */
+    private void lineUp(Subscriber subscriber) {
+        line.remove(subscriber);
+        int index = line.size();
+        while (index > 0 && line.get(index - 1).subscription.priority() < subscriber.subscription.priority()) {
+            index--;
+        }
+        line.add(index, subscriber);
     }
 
     /** {@return whether a consumer was removed} */
     boolean remove(Predicate<Subscriber> which) {
-        return all.values().removeIf(which);
+        return line.removeIf(which);
+    }
+
+    /** {@return how many more messages the prefetch count of a consumer allows} */
+    int credit(Subscriber subscriber) {
+        int count = subscriber.subscription.prefetchCount();
+        if (count == 0 && !queue.isQuorum()) {
+            return Integer.MAX_VALUE;
+        }
+        return (count == 0 ? MOST_QUORUM_PREFETCH : count) - subscriber.heldCount;
+    }
+
+    /** A consumer has settled a message. A full consumer has lost its place: in a quorum queue at once, otherwise if it has missed a turn. */
+    void release(Subscriber subscriber) {
+        if (!hasSingleActive && (queue.isQuorum() ? credit(subscriber) == 0 : subscriber.hasLostItsPlace)) {
+            lineUp(subscriber);
+        }
+        subscriber.hasLostItsPlace = false;
+        // In a classic queue, the messages of a cancelled consumer with the same tag add to the credit.
+        subscriber.heldCount = queue.isQuorum() ? Math.max(0, subscriber.heldCount - 1) : subscriber.heldCount - 1;
     }
 
     /**
@@ -72,51 +120,50 @@ final class Subscribers {
     @Nullable
     Subscriber next(Predicate<Subscriber> isReachable, Predicate<Subscriber> takes) {
         if (hasSingleActive) {
-            Subscriber active = active(isReachable);
-            return active != null && takes.test(active) ? active : null;
+            return get(activeId)
+                    .filter(active -> !mustYield(active, isReachable) && takes.test(active))
+                    .orElse(null);
         }
-        Subscriber best = null;
-        for (Subscriber each : all.values()) {
-            if ((best == null || each.subscription.priority() > best.subscription.priority())
-                    && isReachable.test(each)
-                    && takes.test(each)) {
-                best = each;
+        for (Subscriber each : line) {
+            if (isReachable.test(each) && takes.test(each)) {
+                lineUp(each);
+                return each;
             }
+            each.hasLostItsPlace = credit(each) <= 0;
         }
-        if (best != null && all.size() > 1) {
-            all.remove(best.subscription.id());
-            all.put(best.subscription.id(), best);
+        return null;
+    }
+
+    /** Chooses the single active consumer. Of equal priorities, a quorum queue prefers the highest prefetch count. */
+    void activate(Predicate<Subscriber> isReachable) {
+        if (hasSingleActive
+                && get(activeId)
+                        .filter(isReachable)
+                        .filter(active -> active.heldCount > 0 || !mustYield(active, isReachable))
+                        .isEmpty()) {
+            activeId = line.stream()
+                    .filter(isReachable)
+                    .min(Comparator.<Subscriber>comparingLong(each -> ~each.subscription.priority())
+                            .thenComparingInt(each -> queue.isQuorum() ? -credit(each) : 0))
+                    .map(first -> first.subscription.id())
+                    .orElse(0L);
         }
-        return best;
     }
 
     /** In a quorum queue, a consumer of higher priority takes over when the active consumer has settled all its messages. */
-    private @Nullable Subscriber active(Predicate<Subscriber> isReachable) {
-        Subscriber active = all.get(activeId);
-        Subscriber first = all.values().stream()
-                .filter(isReachable)
-                .min(Comparator.<Subscriber>comparingLong(each -> queue.isQuorum() ? -each.subscription.priority() : 0)
-                        .thenComparingLong(each -> each.arrival))
-                .orElse(null);
-        if (active != null && first != null && isReachable.test(active)) {
-            if (!queue.isQuorum() || first.subscription.priority() <= active.subscription.priority()) {
-                return active;
-            }
-            if (active.heldCount > 0) {
-                return null;
-            }
-        }
-        activeId = first == null ? 0 : first.subscription.id();
-        return first;
+    private boolean mustYield(Subscriber active, Predicate<Subscriber> isReachable) {
+        return queue.isQuorum()
+                && line.stream()
+                        .anyMatch(other -> other.subscription.priority() > active.subscription.priority()
+                                && isReachable.test(other));
     }
 
     void write(FieldWriter out) {
-        out.list(all.values(), Subscriber::write).int64(activeId).int64(arrivalCount);
+        out.list(line, Subscriber::write).int64(activeId);
     }
 
     void read(FieldReader in) {
-        in.list(Subscriber::read).forEach(each -> all.put(each.subscription.id(), each));
+        line.addAll(in.list(Subscriber::read));
         activeId = in.int64();
-        arrivalCount = in.int64();
     }
 }

@@ -6,7 +6,7 @@ import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
 /**
  * A consumer as its client has asked for it.
  *
- * @param id differs from the id of each other consumer; a later consumer of a node has a higher id
+ * @param id a later consumer of a node has a higher id, unless it inherits the id and the messages of a cancelled consumer
  * @param prefetchCount the most unacknowledged messages; 0 for no limit
  */
 public record Subscription(

@@ -53,9 +53,7 @@ final class DeadLetters {
     /** Sends a dead letter once, if the queue has an exchange for it. */
     void send(QueueSettings settings, Envelope message, Removal reason) {
         letter(settings, message, reason)
-                .ifPresent(letter -> targets(letter).stream()
-                        .filter(target -> !letter.wouldCircle(target.name().name()))
-                        .forEach(target -> publish(letter, target, false, isStored -> {})));
+                .ifPresent(letter -> targets(letter).forEach(target -> publish(letter, target, false, isStored -> {})));
     }
 
     private Optional<DeadLetter> letter(QueueSettings settings, Envelope message, Removal reason) {
@@ -73,11 +71,15 @@ final class DeadLetters {
     }
 
     private List<QueueDefinition> targets(DeadLetter letter) {
-        return node.topology()
+        return node
+                .topology()
                 .virtualHost(source.name().virtualHost())
                 .map(host -> Router.route(
                         host, letter.message().exchange(), letter.message().allKeys(), letter.headers()))
-                .orElse(List.of());
+                .orElse(List.of())
+                .stream()
+                .filter(target -> !letter.wouldCircle(target.name().name()))
+                .toList();
     }
 
     private void publish(DeadLetter letter, QueueDefinition target, boolean needsConfirm, Completion completion) {
@@ -126,9 +128,7 @@ final class DeadLetters {
 
     /** A dead letter without a queue stays, and so does a dead letter that would circle. */
     private void attempt(DeadLetter letter, Attempt attempt, Runnable whenStored) {
-        List<QueueDefinition> targets = targets(letter).stream()
-                .filter(target -> !letter.wouldCircle(target.name().name()))
-                .toList();
+        List<QueueDefinition> targets = targets(letter);
         Runnable check = () -> {
             if (!targets.isEmpty() && targets.stream().allMatch(target -> attempt.storedAt.contains(target.id()))) {
                 whenStored.run();

@@ -54,6 +54,10 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
     private final Set<QueueCommand> ownCommands = new LinkedHashSet<>();
 
     private Table arguments;
+
+    /** Whether the queue is known to have the {@link #arguments}. Only a policy or a command of a leader can change this. */
+    private boolean isConfigured;
+
     private Timers.@Nullable Timer timer;
     private long timerMillis = Long.MAX_VALUE;
     private boolean isFlushDue;
@@ -76,7 +80,7 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
     /** {@return the term of Raft; 0 for a classic queue} */
     public abstract long term();
 
-    /** {@return whether this node leads, and all members have all messages} */
+    /** {@return whether this node leads, and all other members answer and have the messages of earlier leaders} A member can lack later messages. */
     public abstract boolean isReplicated();
 
     abstract void start();
@@ -101,8 +105,14 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
             long last = Math.max(known.takenNumber, applied);
             if (head.number() == last + 1 && submit(bytes)) {
                 known.takenNumber = head.number();
+            } else if (head.number() <= applied && hasMessages(bytes) && !keeps(Promise.STORE_ONCE)) {
+                submit(bytes);
             }
         }
+    }
+
+    private static boolean hasMessages(ByteBuffer batch) {
+        return Batch.read(new FieldReader(batch)).commands().stream().anyMatch(QueueCommand.Enqueue.class::isInstance);
     }
 
     private Progress progress(int peer, long sessionId) {
@@ -114,6 +124,7 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
         boolean wasDeleted = state().isDeleted();
         state().apply(wallMillis, batch);
         if (batch.node() == 0) {
+            isConfigured = false;
             batch.commands().forEach(ownCommands::remove);
         } else if (!wasDeleted && state().isDeleted()) {
             isDeletedByClient = batch.commands().stream().anyMatch(QueueCommand.Delete.class::isInstance);
@@ -131,6 +142,7 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
     final void leadershipChanged() {
         progress.clear();
         ownCommands.clear();
+        isConfigured = false;
         flush();
         node.peers().all().forEach(this::announce);
     }
@@ -152,6 +164,7 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
     }
 
     final void policyChanged() {
+        isConfigured = false;
         arguments = node.topology().effectiveArguments(definition);
         flush();
     }
@@ -176,8 +189,8 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
         if (!leads()) {
             return;
         }
-        if (!state().isDeleted() && !state().settings().arguments().equals(arguments)) {
-            order(new QueueCommand.Configure(arguments));
+        if (!state().isDeleted() && !isConfigured) {
+            configure();
         }
         for (Session session : List.copyOf(state().sessions())) {
             if (!session.hasEnded()) {
@@ -191,6 +204,13 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
         if (state().isDeleted() && !isDeletedByClient && !hasAskedForRemoval) {
             hasAskedForRemoval = true;
             node.metadata().submit(new Change.RemoveQueue(definition.id()), () -> {});
+        }
+    }
+
+    private void configure() {
+        isConfigured = state().settings().arguments().equals(arguments);
+        if (!isConfigured) {
+            order(new QueueCommand.Configure(arguments));
         }
     }
 

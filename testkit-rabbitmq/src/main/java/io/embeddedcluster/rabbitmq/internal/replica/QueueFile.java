@@ -1,6 +1,5 @@
 package io.embeddedcluster.rabbitmq.internal.replica;
 
-import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.internal.host.DiskFile;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
 import io.embeddedcluster.rabbitmq.internal.queue.Stored;
@@ -67,7 +66,7 @@ final class QueueFile {
             done.run();
             return;
         }
-        onDisk(() -> {
+        node.onDisk(() -> {
             Map<Long, Stored> byPosition = new TreeMap<>();
             boolean wasClosed = read(byPosition);
             byPosition.values().forEach(stored -> found.accept(wasClosed ? stored : stored.returned()));
@@ -128,7 +127,7 @@ final class QueueFile {
     /** Runs a step when all changes so far are durable. */
     void sync(Runnable step) {
         if (!isClosed) {
-            onDisk(() -> {
+            node.onDisk(() -> {
                 if (garbageBytes > Math.max(LEAST_GARBAGE_BYTES, file().length() / 2)) {
                     rewrite(messages.get());
                 } else if (!unwritten.isEmpty()) {
@@ -163,7 +162,7 @@ final class QueueFile {
     /** Writes which messages a consumer has had, and that the file is complete. */
     void close(Set<Long> heldMessageIds) {
         isClosed = true;
-        onDisk(() -> {
+        node.onDisk(() -> {
             rewrite(messages.get().stream()
                     .map(stored -> heldMessageIds.contains(stored.message().id()) ? stored.returned() : stored)
                     .toList());
@@ -175,13 +174,5 @@ final class QueueFile {
     void delete() {
         isClosed = true;
         node.host().disk().delete(name);
-    }
-
-    private void onDisk(Runnable work) {
-        try {
-            work.run();
-        } catch (DiskException failure) {
-            throw node.diskHasFailed(String.valueOf(failure.getMessage()));
-        }
     }
 }

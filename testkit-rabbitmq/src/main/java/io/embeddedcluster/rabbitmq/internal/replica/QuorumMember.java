@@ -1,6 +1,5 @@
 package io.embeddedcluster.rabbitmq.internal.replica;
 
-import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.raft.RaftGroups;
 import io.embeddedcluster.internal.raft.RaftNode;
@@ -61,11 +60,7 @@ final class QuorumMember extends HostedQueue implements StateMachine {
 
     @Override
     void start() {
-        try {
-            raft = node.raft().start(group, definition.members(), this);
-        } catch (DiskException failure) {
-            throw node.diskHasFailed(String.valueOf(failure.getMessage()));
-        }
+        node.onDisk(() -> raft = node.raft().start(group, definition.members(), this));
     }
 
     @Override

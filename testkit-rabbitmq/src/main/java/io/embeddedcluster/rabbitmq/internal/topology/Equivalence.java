@@ -22,7 +22,7 @@ public record Equivalence(Resource resource) {
         for (String name : names) {
             Optional<FieldValue> given = received.get(name);
             Optional<FieldValue> known = current.get(name);
-            if (given.isPresent() && known.isPresent() && isOfOneClass(given.get(), known.get())) {
+            if (given.isPresent() && known.isPresent()) {
                 if (!given.get().isEquivalentTo(known.get())) {
                     throw differs(
                             name,
@@ -33,12 +33,6 @@ public record Equivalence(Resource resource) {
                 throw differs(name, withType(given), withType(known));
             }
         }
-    }
-
-    private static boolean isOfOneClass(FieldValue one, FieldValue other) {
-        return one.type() == other.type()
-                || (one.asWhole().isPresent() && other.asWhole().isPresent())
-                || (one instanceof FieldValue.Real && other instanceof FieldValue.Real);
     }
 
     private static String withType(Optional<FieldValue> value) {

@@ -27,7 +27,7 @@ public final class QueueArguments {
     /** The argument that replaces the routing key of dead letters. */
     public static final String DEAD_LETTER_KEY = "x-dead-letter-routing-key";
 
-    /** The argument of a queue or a consumer with the longest time until an acknowledgement, in milliseconds. */
+    /** The argument of a queue with the longest time until an acknowledgement, in milliseconds. */
     public static final String CONSUMER_TIMEOUT = "x-consumer-timeout";
 
     /** The longest time to live: ten years. */
@@ -93,6 +93,7 @@ public final class QueueArguments {
                     + " (expected: x-queue-type classic or quorum)");
         }
         return QueueKind.of(word)
+                .filter(kind -> kind.word().equals(word))
                 .orElseThrow(() -> invalid(TYPE, queue + ": \"unsupported queue type '" + word + "'\""));
     }
 

@@ -44,6 +44,11 @@ public record QueueDefinition(
                 .list(members, (node, each) -> each.octet(node));
     }
 
+    /** {@return this queue on other nodes} */
+    public QueueDefinition withMembers(List<Integer> others) {
+        return new QueueDefinition(id, name, kind, isDurable, isAutoDelete, ownerId, arguments, others);
+    }
+
     /** {@return whether Raft replicates this queue} */
     public boolean isQuorum() {
         return kind == QueueKind.QUORUM;

@@ -21,6 +21,8 @@ public final class Router {
     /** The argument of a binding that says whether all headers must match. */
     public static final String MATCH = "x-match";
 
+    private static final long MILLIS_OF_A_SECOND = 1_000;
+
     private final VirtualHost host;
     private final List<String> keys;
     private final Table headers;
@@ -41,17 +43,20 @@ public final class Router {
      */
     public static List<QueueDefinition> route(VirtualHost host, String exchange, List<String> keys, Table headers) {
         Router router = new Router(host, keys, headers);
-        router.reachExchange(exchange);
+        if (exchange.isEmpty()) {
+            keys.forEach(router::reachQueue);
+        } else {
+            router.reachExchange(exchange);
+        }
         while (!router.waiting.isEmpty()) {
             router.leave(router.waiting.removeFirst());
         }
         return List.copyOf(router.queues.values());
     }
 
+    /** As an alternate exchange, the default exchange has no bindings. */
     private void reachExchange(String name) {
-        if (name.isEmpty()) {
-            keys.forEach(this::reachQueue);
-        } else if (seenExchanges.add(name)) {
+        if (seenExchanges.add(name)) {
             host.exchange(name).ifPresent(waiting::add);
         }
     }
@@ -131,9 +136,14 @@ public final class Router {
                         : !field.getKey().startsWith("x-"))
                 .map(field -> headers.get(field.getKey())
                         .filter(value -> field.getValue() instanceof FieldValue.None
-                                || field.getValue().isEquivalentTo(value))
+                                || number(field.getValue(), 1).isEquivalentTo(number(value, MILLIS_OF_A_SECOND)))
                         .isPresent())
                 .toList();
         return mode.startsWith("all") ? !results.contains(false) : results.contains(true);
+    }
+
+    /** RabbitMQ compares a time as a number: the seconds in a binding, but the milliseconds in a message. */
+    private static FieldValue number(FieldValue value, long unitsOfASecond) {
+        return value instanceof FieldValue.Timestamp time ? FieldValue.of(time.seconds() * unitsOfASecond) : value;
     }
 }

@@ -3,7 +3,7 @@ package io.embeddedcluster.rabbitmq.internal.wire;
 import java.nio.ByteBuffer;
 
 /**
- * What follows a method that carries a message. No code modifies the buffers or their positions.
+ * The properties and the body of a message. No code modifies the buffers or their positions.
  *
  * @param properties as {@link MessageProperties#read} reads them
  */

@@ -56,7 +56,7 @@ public sealed interface FieldValue
         return Optional.empty();
     }
 
-    /** {@return whether both values are equal; the width of numbers does not count} */
+    /** {@return whether both values are equal; the width of numbers and the type of strings do not count} */
     default boolean isEquivalentTo(FieldValue other) {
         return equals(other) || (asWhole().isPresent() && asWhole().equals(other.asWhole()));
     }
@@ -222,6 +222,11 @@ public sealed interface FieldValue
         @Override
         public Optional<String> asText() {
             return type == 'S' ? Optional.of(value) : Optional.empty();
+        }
+
+        @Override
+        public boolean isEquivalentTo(FieldValue other) {
+            return other instanceof Chars chars && value.equals(chars.value);
         }
     }
 

@@ -32,12 +32,34 @@ public record Frame(int type, int channel, ByteBuffer payload) {
 
     static final int END = 0xCE;
 
-    /** {@return the error for a frame that RabbitMQ cannot use} */
-    public AmqpException error(ReplyCode code, String reason) {
+    /** The bytes of a header before its properties: the class, the weight and the size of the body. */
+    private static final int LEAST_HEADER_BYTES = 12;
+
+    /** {@return whether AMQP has frames of this type and size} */
+    public boolean isKnown() {
+        return switch (type) {
+            case METHOD -> payload.remaining() >= Integer.BYTES;
+            case HEADER -> payload.remaining() >= LEAST_HEADER_BYTES;
+            case HEARTBEAT -> !payload.hasRemaining();
+            default -> type == BODY;
+        };
+    }
+
+    /** {@return the error for a frame that RabbitMQ cannot read} */
+    public AmqpException broken(String reason) {
+        return ReplyCode.FRAME_ERROR.because(shown() + ": " + reason);
+    }
+
+    /** {@return the error for a frame that has come at the wrong time, or on the wrong channel} */
+    public AmqpException unexpected() {
+        return ReplyCode.UNEXPECTED_FRAME.because(shown());
+    }
+
+    private String shown() {
         int shownBytes = 16;
         String octets = payload.remaining() > shownBytes
                 ? "first " + shownBytes + " octets = " + Text.erlang(payload.slice(payload.position(), shownBytes))
                 : "all octets = " + Text.erlang(payload);
-        return code.because("type " + type + ", " + octets + ": " + reason);
+        return "type " + type + ", " + octets;
     }
 }

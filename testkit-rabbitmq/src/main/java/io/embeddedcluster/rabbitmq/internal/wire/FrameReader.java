@@ -29,13 +29,11 @@ public final class FrameReader {
         int type = Byte.toUnsignedInt(head.get(0));
         int channel = Short.toUnsignedInt(head.getShort(1));
         long sizeBytes = Integer.toUnsignedLong(head.getInt(3));
-        // observed: RabbitMQ takes a payload of the whole limit, because some clients forget the bytes around the
+        // RabbitMQ takes a payload of the whole limit, because some clients forget the bytes around the
         // payload.
         if (sizeBytes > frameMaxBytes) {
             throw new Frame(type, channel, ByteBuffer.allocate(0))
-                    .error(
-                            ReplyCode.FRAME_ERROR,
-                            "{frame_too_large," + sizeBytes + "," + (frameMaxBytes - Frame.OVERHEAD_BYTES) + "}");
+                    .broken("{frame_too_large," + sizeBytes + "," + (frameMaxBytes - Frame.OVERHEAD_BYTES) + "}");
         }
         if (bytes.sizeBytes() <= sizeBytes) {
             return null;
@@ -44,7 +42,7 @@ public final class FrameReader {
         Frame frame = new Frame(type, channel, bytes.take((int) sizeBytes));
         int end = Byte.toUnsignedInt(bytes.take(1).get());
         if (end != Frame.END) {
-            throw frame.error(ReplyCode.FRAME_ERROR, "{invalid_frame_end_marker," + end + "}");
+            throw frame.broken("{invalid_frame_end_marker," + end + "}");
         }
         return frame;
     }

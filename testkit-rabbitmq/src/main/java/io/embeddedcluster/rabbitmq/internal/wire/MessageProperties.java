@@ -65,6 +65,11 @@ public record MessageProperties(Map<Property, FieldValue> values) {
         return changed(all -> all.put(property, value));
     }
 
+    /** {@return these properties with other headers, which RabbitMQ always sorts} */
+    public MessageProperties withHeaders(Table headers) {
+        return with(Property.HEADERS, headers.sorted());
+    }
+
     /** {@return these properties without one property} */
     public MessageProperties without(Property property) {
         return changed(all -> all.remove(property));

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Named values, such as the arguments of a queue or the headers of a message. If a name comes twice, the first value counts. */
@@ -64,6 +65,11 @@ public record Table(Map<String, FieldValue> fields) implements FieldValue {
     /** {@return this table with a long string} */
     public Table with(String name, String text) {
         return with(name, FieldValue.of(text));
+    }
+
+    /** {@return this table in the order of its names} */
+    public Table sorted() {
+        return new Table(new TreeMap<>(fields));
     }
 
     /** {@return this table without a field} */

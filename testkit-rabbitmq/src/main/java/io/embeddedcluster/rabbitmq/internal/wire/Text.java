@@ -50,8 +50,12 @@ public final class Text {
         return bytes;
     }
 
-    /** {@return bytes as Erlang prints them in an error, such as {@code <<0,10>>}} */
+    /** {@return bytes as Erlang prints them in an error, such as {@code <<0,10>>} or {@code <<"text">>}} */
     public static String erlang(ByteBuffer bytes) {
+        String text = StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+        if (!text.isEmpty() && text.chars().allMatch(each -> each >= ' ' && each <= '~')) {
+            return "<<\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\">>";
+        }
         StringJoiner numbers = new StringJoiner(",", "<<", ">>");
         for (int i = bytes.position(); i < bytes.limit() && numbers.length() < AmqpException.MOST_TEXT_BYTES; i++) {
             numbers.add(Integer.toString(Byte.toUnsignedInt(bytes.get(i))));
