@@ -22,4 +22,9 @@ class ArchitectureTest extends ModuleRules {
                 "..internal.topology",
                 "..internal.wire");
     }
+
+    @Override
+    protected DescribedPredicate<JavaClass> mayUseTheSystem() {
+        return resideInAnyPackage("..internal.real", "..internal.launcher");
+    }
 }
