@@ -7,10 +7,9 @@ import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
-import io.embeddedcluster.rabbitmq.internal.hazard.RabbitProduction;
+import io.embeddedcluster.rabbitmq.internal.hazard.NodeFaults;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;
@@ -36,12 +35,7 @@ public final class RabbitCluster implements RunningCluster {
 
     RabbitCluster(RabbitEngine engine) {
         this.engine = engine;
-        this.general = new EngineHandle(engine, (active, nodes) -> new FaultInjector(engine, active, nodes) {
-            @Override
-            protected Production production() {
-                return new RabbitProduction(engine, nodes);
-            }
-        });
+        this.general = new EngineHandle(engine, (active, nodes) -> new NodeFaults(engine, active, nodes));
         this.faults = new RabbitFaults(engine, general);
         ClusterParts.register(this, general.faults());
     }

@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
-import io.embeddedcluster.rabbitmq.internal.hazard.RabbitProduction;
+import io.embeddedcluster.rabbitmq.internal.hazard.NodeFaults;
 
 /** Injects faults into one kind of request. Immutable. Threading: any thread but an event loop. */
 public final class RabbitRequestFaults extends ForwardingRequestFaults<RabbitRequestFaults> {
@@ -53,7 +53,7 @@ public final class RabbitRequestFaults extends ForwardingRequestFaults<RabbitReq
     /** Refuses the message, as a full queue does. A publisher without confirms does not notice this. */
     public Fault nack() {
         requirePublish("a nack");
-        return requests.answerWithError(RabbitProduction.NACK);
+        return requests.answerWithError(NodeFaults.NACK);
     }
 
     /** Publishes the message twice, and confirms it once. */

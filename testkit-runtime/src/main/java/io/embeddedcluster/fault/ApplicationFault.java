@@ -36,5 +36,14 @@ public enum ApplicationFault {
     FAIL_OVER,
 
     /** Keeps all clients away from a cluster or a link for at least five seconds. */
-    OUTAGE
+    OUTAGE,
+
+    /** Closes the channel of a RabbitMQ consumer that has an unacknowledged message, as the consumer timeout does. */
+    TIME_OUT_CONSUMER,
+
+    /** Cancels a consumer of a classic RabbitMQ queue, as if its node had lost the way to the queue's node for a moment. */
+    CANCEL_CONSUMER,
+
+    /** Raises the memory alarm of a RabbitMQ node, so that all publishers are blocked for at least five seconds. */
+    BLOCK_PUBLISHERS
 }

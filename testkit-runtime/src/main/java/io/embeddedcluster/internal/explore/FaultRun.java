@@ -157,7 +157,7 @@ final class FaultRun extends Run {
     private boolean isSilent(JoinedWorld world, List<Ambush> ambushes) {
         // A check of effects waits for the same silence, and then names what is missing.
         Duration silence = fired(ambushes).stream()
-                .map(ambush -> ambush.isJudging() ? Duration.ZERO : ambush.silence())
+                .map(ambush -> ambush.isJudging() ? Duration.ZERO : ambush.stall())
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         return silence.compareTo(patience.usual()) >= 0

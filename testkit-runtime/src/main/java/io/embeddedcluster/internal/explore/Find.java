@@ -58,8 +58,16 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
                 || Trial.anomalyOf(failure).filter(CauseCheck.MISSING::equals).isPresent();
         return Stream.concat(
                         Stream.of(cause.replaceFirst("\\.$", "")),
-                        isWorkUndone ? trail.factsOfUndoneWork().stream() : Stream.empty())
+                        isWorkUndone
+                                ? Stream.concat(
+                                        factsOfServers().filter(fact -> !cause.contains(fact)),
+                                        trail.factsOfUndoneWork().stream())
+                                : Stream.empty())
                 .collect(Collectors.joining("; "));
+    }
+
+    private Stream<String> factsOfServers() {
+        return world().members().stream().flatMap(member -> member.production().factsOfUndoneWork().stream());
     }
 
     private JoinedWorld world() {
@@ -125,7 +133,9 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
         OptionalInt usualCount = lessons.get(0)
                 .census()
                 .answerCount(planned.moment(), lessons.get(1).census());
-        List<String> facts = new ArrayList<>(trail.facts(usualCount, Judge.isStall(failure)));
+        List<String> facts =
+                new ArrayList<>(Judge.isStall(failure) ? factsOfServers().toList() : List.of());
+        facts.addAll(trail.facts(usualCount, Judge.isStall(failure)));
         firstRefusal().ifPresent(facts::add);
         return String.join("; ", facts);
     }

@@ -45,7 +45,7 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
         List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(20)
                 .toList();
-        if (fired.stream().anyMatch(Ambush::hasHitTheTest)) {
+        if (fired.stream().anyMatch(Ambush::hasHitTheTest) || trail.hasLostInput()) {
             return Result.REACHED_THE_TEST;
         }
         if (failure instanceof NoProgressError) {
@@ -109,7 +109,7 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
                 "the application is silent",
                 LIMIT,
                 () -> moments.progressCount() > before
-                        || fired.stream().allMatch(fault -> fault.silence().compareTo(AFTERMATH) >= 0));
+                        || fired.stream().allMatch(fault -> fault.stall().compareTo(AFTERMATH) >= 0));
         return moments.progressCount() > before;
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.hazard;
 
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
  * @param rank an exploration tries low ranks first; 1 to 9
  * @param story what has happened, in the past tense; {@code {node}} and {@code {instance}} stand for names
  * @param apis the requests at which it can happen, or {@link #EFFECT}
+ * @param requests narrows {@code apis} down to single requests; any thread
  * @param verdict must suit the side
  * @param action runs on a thread of its own, and undoes all that it has done before it ends
  */
@@ -22,6 +24,7 @@ public record Hazard(
         int rank,
         String story,
         Predicate<String> apis,
+        Predicate<EdgeRequest> requests,
         Optional<Verdict> verdict,
         Optional<Consumer<Scene>> action,
         Set<Trait> traits) {
@@ -54,12 +57,14 @@ public record Hazard(
 
     /** {@return a hazard before a request or an effect, which does nothing yet} */
     public static Hazard before(String name, int rank, String story, Predicate<String> apis) {
-        return new Hazard(name, Side.BEFORE, rank, story, apis, Optional.empty(), Optional.empty(), Set.of());
+        return new Hazard(
+                name, Side.BEFORE, rank, story, apis, any -> true, Optional.empty(), Optional.empty(), Set.of());
     }
 
     /** {@return a hazard after a request or an effect, which does nothing yet} */
     public static Hazard after(String name, int rank, String story, Predicate<String> apis) {
-        return new Hazard(name, Side.AFTER, rank, story, apis, Optional.empty(), Optional.empty(), Set.of());
+        return new Hazard(
+                name, Side.AFTER, rank, story, apis, any -> true, Optional.empty(), Optional.empty(), Set.of());
     }
 
     /** {@return a test for these names of requests} */
@@ -67,18 +72,23 @@ public record Hazard(
         return Set.of(apis)::contains;
     }
 
+    /** {@return this hazard for only some of the requests with its names} */
+    public Hazard onlyAt(Predicate<EdgeRequest> some) {
+        return new Hazard(name, side, rank, story, apis, some, verdict, action, traits);
+    }
+
     /** {@return this hazard with a verdict} */
     public Hazard decides(Verdict decision) {
-        return new Hazard(name, side, rank, story, apis, Optional.of(decision), action, traits);
+        return new Hazard(name, side, rank, story, apis, requests, Optional.of(decision), action, traits);
     }
 
     /** {@return this hazard with an action} */
     public Hazard does(Consumer<Scene> steps) {
-        return new Hazard(name, side, rank, story, apis, verdict, Optional.of(steps), traits);
+        return new Hazard(name, side, rank, story, apis, requests, verdict, Optional.of(steps), traits);
     }
 
     /** {@return this hazard with these traits} */
     public Hazard with(Trait... all) {
-        return new Hazard(name, side, rank, story, apis, verdict, action, Set.of(all));
+        return new Hazard(name, side, rank, story, apis, requests, verdict, action, Set.of(all));
     }
 }

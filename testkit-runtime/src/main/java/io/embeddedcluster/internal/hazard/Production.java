@@ -2,7 +2,10 @@ package io.embeddedcluster.internal.hazard;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +68,29 @@ public class Production {
         return List.of();
     }
 
+    /**
+     * {@return the beginnings of the full names of the client methods with which a test reads a queue} A system names them if one client can both send and
+     * receive, so that its id says nothing. Threading: any thread.
+     */
+    public List<String> readingMethods() {
+        return List.of();
+    }
+
+    /** {@return whether a message to this subject can end up in the topic or queue with this name} Threading: any thread. */
+    public boolean mayLeadTo(RequestSubject target, String queue) {
+        return target.name().equals(queue);
+    }
+
+    /** {@return whether the answer to a request shows that an application without effects makes progress} Threading: any thread. */
+    public boolean showsProgress(String api) {
+        return role(api) != RequestRole.CONFIRMS && role(api) != RequestRole.READS;
+    }
+
+    /** {@return how long the usual clients wait before they connect again} Threading: any thread. */
+    public Duration reconnectPause() {
+        return Duration.ZERO;
+    }
+
     /** {@return the hazards that only this system has, as far as its engine can inject them} */
     public List<Hazard> hazards() {
         return List.of();
@@ -91,5 +117,19 @@ public class Production {
     /** {@return whether the servers know that they will never deliver another message of the present ones; empty if they have no consumers} */
     public Optional<Boolean> isDrained() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns whether the servers have lost a message that its sender had not asked them to keep.
+     *
+     * @param excused one request of each sender that does not count
+     */
+    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+        return false;
+    }
+
+    /** {@return what the servers know about the reasons why an application has left work undone, each as a part of a sentence} */
+    public List<String> factsOfUndoneWork() {
+        return List.of();
     }
 }

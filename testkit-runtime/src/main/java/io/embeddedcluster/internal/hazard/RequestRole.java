@@ -8,6 +8,10 @@ public enum RequestRole {
     SENDS,
     /** The request takes messages from a topic or queue. Only a response with messages is a moment. */
     RECEIVES,
+    /** The request starts a consumer of a queue. It is no moment. */
+    SUBSCRIBES,
+    /** The server sends a message of a queue to a consumer, without a request. */
+    DELIVERS,
     /** The request changes other data. */
     WRITES,
     /** The request confirms work, as a commit does, or it is a message that announces work. It does not show that the application makes progress. */

@@ -46,6 +46,9 @@ public final class Ambush implements Moments.Listener {
     private volatile @Nullable Hit hit;
     private volatile OptionalLong overNanos = OptionalLong.empty();
 
+    /** When a client that the fault has cut off has connected again at the latest; set before {@link #overNanos}. */
+    private volatile long reconnectedNanos;
+
     private volatile boolean wasJudgedEarly;
     private volatile boolean isJudging;
     private volatile boolean isClosed;
@@ -139,7 +142,7 @@ public final class Ambush implements Moments.Listener {
 
     /** {@return whether the fault has lasted at least this long, and had not been over for the aftermath at a time of {@link System#nanoTime}} */
     public boolean overshadows(long nanos, Duration leastLength, Duration aftermath) {
-        long endNanos = overNanos.orElse(System.nanoTime());
+        long endNanos = overNanos.isEmpty() ? System.nanoTime() : Math.max(overNanos.getAsLong(), reconnectedNanos);
         return endNanos - hit().orElseThrow().nanos() >= leastLength.toNanos()
                 && nanos - endNanos < aftermath.toNanos();
     }
@@ -179,6 +182,15 @@ public final class Ambush implements Moments.Listener {
                         List.of(moments.sinceProgress(), Duration.ofNanos(System.nanoTime() - over.getAsLong())));
     }
 
+    /** {@return the part of the {@link #silence} in which no client can still be waiting to connect again} */
+    public Duration stall() {
+        Duration silence = silence();
+        return silence.isZero()
+                ? silence
+                : Collections.min(
+                        List.of(silence, Duration.ofNanos(Math.max(0, System.nanoTime() - reconnectedNanos))));
+    }
+
     @Override
     public Optional<Verdict> at(Occurrence occurrence) {
         if (hit != null || !occurrence.isOf(aim.moment())) {
@@ -210,6 +222,7 @@ public final class Ambush implements Moments.Listener {
             return false;
         }
         Hit now = Hit.now(hazard, occurrence, aim.call(), moments, test);
+        reconnectedNanos = now.nanos();
         hit = now;
         occurrence.member().engine().record("fault-fired", now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.
@@ -224,6 +237,7 @@ public final class Ambush implements Moments.Listener {
             boolean needsRecovery = !hazard.traits().contains(Hazard.Trait.LEAVES_NO_TRACE);
             int population = needsRecovery ? stage.population() : 0;
             hazard.action().ifPresent(action -> action.accept(stage));
+            reconnectedNanos = System.nanoTime() + moments.reconnectPause().toNanos();
             if (needsRecovery) {
                 stage.release();
                 stage.awaitRecovery(population);
@@ -270,8 +284,6 @@ public final class Ambush implements Moments.Listener {
                 findings -> findings.isEmpty()
                         || !findings.stream().allMatch(finding -> finding.name().equals(CauseCheck.MISSING))
                         || Polling.await(
-                                "the application is silent",
-                                BETWEEN_CHECKS,
-                                () -> silence().compareTo(patience) >= 0));
+                                "the application is silent", BETWEEN_CHECKS, () -> stall().compareTo(patience) >= 0));
     }
 }

@@ -60,6 +60,10 @@ public final class Census implements Moments.Listener, AutoCloseable {
     private final Set<String> sentFirst = new HashSet<>();
     private final Set<String> received = new LinkedHashSet<>();
     private final Set<String> receivers = new HashSet<>();
+
+    /** The queues that the test itself reads, in a system whose clients cannot be told apart. */
+    private final Set<String> readByTest = new HashSet<>();
+
     private final TestStack test = new TestStack();
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
@@ -95,10 +99,43 @@ public final class Census implements Moments.Listener, AutoCloseable {
         } else if (occurrence.role() == RequestRole.RECEIVES) {
             note(received, occurrence);
             noteReceiver(occurrence);
+            noteReader(occurrence);
+        } else if (occurrence.role() == RequestRole.DELIVERS) {
+            note(received, occurrence);
         } else if (occurrence.role() == RequestRole.SENDS && received.isEmpty()) {
             note(sentFirst, occurrence);
         }
         return Optional.empty();
+    }
+
+    @Override
+    public synchronized void subscribes(Occurrence request) {
+        noteReader(request);
+    }
+
+    /** The reader waits for the answer at present, so its stack shows whether it is the test. */
+    private void noteReader(Occurrence occurrence) {
+        List<String> methods = occurrence.member().production().readingMethods();
+        if (!methods.isEmpty()
+                && occurrence.instance().isEmpty()
+                && !isReadByTest(occurrence)
+                && lookCount++ < MOST_LOOKS
+                && test.callsFromItsClass(methods)) {
+            note(readByTest, occurrence);
+        }
+    }
+
+    private boolean isReadByTest(Occurrence occurrence) {
+        return occurrence.subjects().stream().anyMatch(subject -> readByTest.contains(subject.name()));
+    }
+
+    /** If the test reads all queues and has effects, its own class is the application. */
+    private boolean isReadingOfTest(Occurrence occurrence) {
+        return occurrence.role() != RequestRole.SENDS
+                && !occurrence.isEffect()
+                && occurrence.instance().isEmpty()
+                && isReadByTest(occurrence)
+                && (lists.isEmpty() || !readByTest.containsAll(received));
     }
 
     private void noteReceiver(Occurrence occurrence) {
@@ -108,6 +145,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
         if (!hasTestReceived
                 && mayOnlyTheTestReceive()
                 && occurrence.instance().isEmpty()
+                && !occurrence.member().production().clientPackages().isEmpty()
                 && lookCount++ < MOST_LOOKS) {
             hasTestReceived =
                     test.callsFromItsClass(occurrence.member().production().clientPackages());
@@ -164,7 +202,11 @@ public final class Census implements Moments.Listener, AutoCloseable {
                 && !doesOnlyTheTestReceive()
                 && occurrence.role() == RequestRole.SENDS
                 && occurrence.subjects().stream()
-                        .anyMatch(subject -> sentFirst.contains(subject.name()) && received.contains(subject.name()));
+                        .anyMatch(subject -> sentFirst.contains(subject.name())
+                                && received.stream()
+                                        .filter(queue -> !lists.isEmpty() || !readByTest.contains(queue))
+                                        .anyMatch(queue ->
+                                                occurrence.member().production().mayLeadTo(subject, queue)));
     }
 
     /** {@return the number of answers and effects; the census is complete only up to {@link #MOST_STEPS}} */
@@ -251,7 +293,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
 
     private void add(Map<String, Moment> shared, String name, Map<String, Tally> own, Map<String, Tally> others) {
         Tally tally = own.get(name);
-        if (tally != null) {
+        if (tally != null && !(own == bySubject && isReadingOfTest(tally.first))) {
             Map<Hazard.Side, Integer> counts = new EnumMap<>(tally.counts);
             Optional.ofNullable(others.get(name))
                     .ifPresent(other -> counts.replaceAll(

@@ -16,6 +16,7 @@ import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.hazard.RequestRole;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public final class Moments implements AutoCloseable {
 
         /** A server has answered a write with nothing, as it does if a lock is taken. This is no moment. */
         default void inVain(Occurrence write) {}
+
+        /** A client is about to start a consumer. This is no moment. */
+        default void subscribes(Occurrence request) {}
 
         /** As {@link EffectWatcher#judge}. */
         default List<Finding> judge(Supplier<List<Finding>> check) {
@@ -118,6 +122,14 @@ public final class Moments implements AutoCloseable {
         return !answers.isEmpty() && !answers.contains(false);
     }
 
+    /** {@return how long the clients of the slowest system wait before they connect again} */
+    Duration reconnectPause() {
+        return members().stream()
+                .map(member -> member.production().reconnectPause())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
     /** {@return how often the application has made progress} */
     public long progressCount() {
         return progressCount.get();
@@ -173,13 +185,17 @@ public final class Moments implements AutoCloseable {
                 Occurrence write = occurrence(request, role, side);
                 listeners.forEach(listener -> listener.inVain(write));
             }
+            if (role == RequestRole.SUBSCRIBES && side == Hazard.Side.BEFORE) {
+                listeners.forEach(listener -> listener.subscribes(occurrence(request, role, side)));
+            }
             if (request.isFromNode()
                     || request.isInVain()
                     || role == RequestRole.NONE
+                    || role == RequestRole.SUBSCRIBES
                     || (role == RequestRole.RECEIVES && side == Hazard.Side.BEFORE)) {
                 return Optional.empty();
             }
-            if (!hasEffects && side == Hazard.Side.AFTER && role != RequestRole.CONFIRMS && role != RequestRole.READS) {
+            if (!hasEffects && side == Hazard.Side.AFTER && production.showsProgress(request.api())) {
                 progress();
             }
             return show(occurrence(request, role, side));

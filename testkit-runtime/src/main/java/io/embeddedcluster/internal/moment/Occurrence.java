@@ -39,6 +39,11 @@ record Occurrence(
         return request.api().equals(Hazard.EFFECT);
     }
 
+    /** {@return whether a client gets messages of a topic or queue} */
+    boolean isReceipt() {
+        return role == RequestRole.RECEIVES || role == RequestRole.DELIVERS;
+    }
+
     /** {@return the subjects that give the moment its name} */
     List<RequestSubject> subjects() {
         return request.subjects().stream()
@@ -106,7 +111,8 @@ record Occurrence(
     /** {@return the first of these hazards with each name, if it can come at this moment} A hazard of a system stands before the common hazard. */
     Stream<Hazard> suitable(List<Hazard> hazards) {
         return hazards.stream()
-                .filter(hazard -> hazard.apis().test(request.api()))
+                .filter(hazard ->
+                        hazard.apis().test(request.api()) && hazard.requests().test(request))
                 .collect(Collectors.toMap(Hazard::name, hazard -> hazard, (first, next) -> first, LinkedHashMap::new))
                 .values()
                 .stream()

@@ -39,7 +39,7 @@ public final class TestStack {
     }
 
     private static boolean isIn(List<String> packages, StackTraceElement frame) {
-        return packages.stream().anyMatch(frame.getClassName()::startsWith);
+        return packages.stream().anyMatch((frame.getClassName() + "." + frame.getMethodName())::startsWith);
     }
 
     /** {@return whether the test method itself calls a class of these packages at present} */
@@ -47,7 +47,7 @@ public final class TestStack {
         return ownFrames(test.getStackTrace()).stream().skip(1).limit(1).anyMatch(frame -> isIn(packages, frame));
     }
 
-    /** {@return whether a method of the test's class calls a class of these packages at present, in the test's thread or in a wait of Awaitility} */
+    /** {@return whether a method of the test's class calls a method whose full name begins with one of these texts, in the test's thread or in a wait of Awaitility} */
     boolean callsFromItsClass(List<String> packages) {
         return testMethod(test.getStackTrace()).stream()
                 .anyMatch(method -> Thread.getAllStackTraces().entrySet().stream()

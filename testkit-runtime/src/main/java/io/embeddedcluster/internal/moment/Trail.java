@@ -88,24 +88,27 @@ public final class Trail implements Moments.Listener, AutoCloseable {
     /** How often each write after the fault has got an empty answer. */
     private final Map<Key, Integer> inVainCounts = new HashMap<>();
 
+    private final Senders senders;
     private long momentCount;
     private boolean isCut;
     private Runnable removal = () -> {};
 
-    private Trail(Ambush fault) {
+    private Trail(Ambush fault, Moments moments) {
         this.fault = fault;
+        this.senders = new Senders(moments);
     }
 
     /** Begins to listen. Arm the fault afterwards, so that the trail sees each step first. */
     public static Trail around(Ambush fault, Moments moments) {
-        Trail trail = new Trail(fault);
+        Trail trail = new Trail(fault, moments);
         trail.removal = moments.listen(trail);
         return trail;
     }
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
-        if (occurrence.side() != Hazard.Side.AFTER) {
+        senders.note(occurrence);
+        if (occurrence.side() != Hazard.Side.AFTER && occurrence.role() != RequestRole.DELIVERS) {
             return Optional.empty();
         }
         momentCount += occurrence.isOf(fault.aim().moment()) ? 1 : 0;
@@ -129,6 +132,11 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         if (fault.hit().isPresent() && (inVainCounts.size() < MOST_KEPT || inVainCounts.containsKey(key))) {
             inVainCounts.merge(key, 1, Integer::sum);
         }
+    }
+
+    /** {@return whether the servers have lost a message of the test itself, which the test had not asked them to keep} */
+    public boolean hasLostInput() {
+        return senders.hasTestLostMessage();
     }
 
     /** {@return whether a step has come after the fault} */
@@ -174,6 +182,8 @@ public final class Trail implements Moments.Listener, AutoCloseable {
     private List<Step> earlier() {
         Step hit = hit();
         return before.stream()
+                // The trail has seen a delivery before the fault has hit it.
+                .skip(hit.is(RequestRole.DELIVERS) && hit.equals(before.peekFirst()) ? 1 : 0)
                 .filter(step -> step.isOfInstance() == hit.isOfInstance()
                         && (!hit.isOfInstance() || step.actor().equals(hit.actor())))
                 .toList();
@@ -206,7 +216,8 @@ public final class Trail implements Moments.Listener, AutoCloseable {
             return Optional.empty();
         }
         return inOrder(earlier().stream()
-                        .takeWhile(step -> !step.isEffect() && !step.is(RequestRole.RECEIVES))
+                        .takeWhile(
+                                step -> !step.isEffect() && !step.occurrence().isReceipt())
                         .filter(step -> step.is(RequestRole.WRITES)))
                 .map(steps -> "when the fault came, " + subject() + " had already done " + steps
                         + ", but not yet its next effect");
@@ -241,7 +252,8 @@ public final class Trail implements Moments.Listener, AutoCloseable {
         return later().isEmpty()
                 ? Optional.of(NO_STEP)
                 : later().stream()
-                        .filter(step -> step.is(RequestRole.CONFIRMS))
+                        .filter(step -> step.is(RequestRole.CONFIRMS)
+                                && (!step.isOfInstance() || step.actor().equals(hit().actor())))
                         .findFirst()
                         .map(step -> "after the fault came " + step.text() + " by " + step.actor());
     }

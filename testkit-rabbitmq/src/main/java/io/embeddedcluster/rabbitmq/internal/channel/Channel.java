@@ -262,6 +262,16 @@ public final class Channel {
         return deliveries.queueOfTag(tag);
     }
 
+    /** {@return whether the channel has an unacknowledged delivery of a queue} */
+    public boolean hasDeliveryOf(String queue) {
+        return deliveries.hasAnyOf(queue);
+    }
+
+    /** {@return whether the channel had an unacknowledged delivery} If so, the channel closes as if this delivery had met the consumer timeout. */
+    public boolean timeOutDeliveries() {
+        return isOpen() && deliveries.timeOutOldest();
+    }
+
     /** {@return how many consumers the channel has} */
     public int consumerCount() {
         return consuming.count();

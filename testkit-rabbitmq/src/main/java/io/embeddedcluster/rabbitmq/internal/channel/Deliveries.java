@@ -160,6 +160,17 @@ final class Deliveries {
         }
     }
 
+    boolean hasAnyOf(String queue) {
+        return unacked.values().stream()
+                .anyMatch(each -> each.link().queue().name().name().equals(queue));
+    }
+
+    boolean timeOutOldest() {
+        Optional<Unacked> oldest = unacked.values().stream().findFirst();
+        oldest.ifPresent(this::timeOut);
+        return oldest.isPresent();
+    }
+
     private void timeOut(Unacked late) {
         channel.fail(
                 ReplyCode.PRECONDITION_FAILED.because("delivery acknowledgement on channel " + channel.number

@@ -108,7 +108,10 @@ final class Publishing {
         return new Publication(
                 request,
                 message,
-                Router.route(channel.guard.host(), message.exchange(), message.allKeys(), intake.headers()));
+                request.twist() == Request.Twist.UNROUTED
+                        ? Router.routeWithoutBindings(
+                                channel.guard.host(), message.exchange(), message.allKeys(), intake.headers())
+                        : Router.route(channel.guard.host(), message.exchange(), message.allKeys(), intake.headers()));
     }
 
     private boolean keepUntilCommit(Publication publication) {

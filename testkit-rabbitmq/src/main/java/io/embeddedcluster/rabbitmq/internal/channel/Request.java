@@ -22,6 +22,9 @@ public final class Request {
         NONE,
         /** The channel refuses the message, as a full queue does. */
         REFUSED,
+        /** The exchange of the message has no bindings at this moment. */
+        UNROUTED,
+
         /** The channel publishes the message twice, and confirms it once. */
         DOUBLED
     }

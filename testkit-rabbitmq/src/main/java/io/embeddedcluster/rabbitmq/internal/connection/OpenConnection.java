@@ -324,7 +324,7 @@ final class OpenConnection implements ChannelOwner {
 
         @Override
         protected void refuse(String error) {
-            request.twist(Request.Twist.REFUSED);
+            request.twist(error.equals(Request.Twist.UNROUTED.name()) ? Request.Twist.UNROUTED : Request.Twist.REFUSED);
             pass();
         }
 

@@ -1,30 +1,57 @@
 package io.embeddedcluster.rabbitmq.internal.hazard;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.hazard.RequestRole;
-import io.embeddedcluster.rabbitmq.internal.channel.Channel;
-import io.embeddedcluster.rabbitmq.internal.connection.ClientConnection;
+import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/** The moments of the clients of RabbitMQ, and the hazards at these moments. */
-public final class RabbitProduction extends Production {
+/** The moments of the clients of RabbitMQ, and what the nodes know about these clients. */
+final class RabbitProduction extends Production {
 
-    /** The error with which a fault refuses a message. */
-    public static final String NACK = "a nack";
+    /** The default of amqp-client and of Spring's listener containers. */
+    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
 
+    private final Operator operator;
     private final RabbitEngine engine;
+    private final Clues clues;
 
-    /** Describes a running cluster. */
-    public RabbitProduction(RabbitEngine engine, Supplier<List<ClusterNode>> nodes) {
-        super("rabbitmq.nodes", nodes);
-        this.engine = engine;
+    RabbitProduction(Operator operator) {
+        super("rabbitmq.nodes", operator.nodes());
+        this.operator = operator;
+        this.engine = operator.engine();
+        this.clues = new Clues(engine);
+    }
+
+    @Override
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        RabbitConfig config = engine.config();
+        Map<String, String> properties = new LinkedHashMap<>(super.properties(ports));
+        properties.put("rabbitmq.user", config.user());
+        properties.put("rabbitmq.password", config.password());
+        properties.put("rabbitmq.vhost", config.virtualHost());
+        properties.put(
+                "rabbitmq.uri",
+                (engine.trustedCertificate().isPresent() ? "amqps://" : "amqp://") + encoded(config.user()) + ":"
+                        + encoded(config.password()) + "@"
+                        + addresses(operator.nodes().get().subList(0, 1), ports) + "/" + encoded(config.virtualHost()));
+        return properties;
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     @Override
@@ -32,22 +59,43 @@ public final class RabbitProduction extends Production {
         return switch (api) {
             case "PUBLISH" -> RequestRole.SENDS;
             case "GET" -> RequestRole.RECEIVES;
+            case "CONSUME" -> RequestRole.SUBSCRIBES;
+            case EdgeRequest.MESSAGE -> RequestRole.DELIVERS;
             case "TX_COMMIT" -> RequestRole.WRITES;
-            case "ACK", "NACK", "REJECT", EdgeRequest.MESSAGE -> RequestRole.CONFIRMS;
+            case "ACK", "NACK", "REJECT" -> RequestRole.CONFIRMS;
             default -> RequestRole.NONE;
         };
     }
 
     @Override
-    public List<String> clientPackages() {
-        return List.of("com.rabbitmq.client.", "org.springframework.amqp.");
+    public List<String> readingMethods() {
+        return List.of(
+                "com.rabbitmq.client.impl.ChannelN.basicGet",
+                "com.rabbitmq.client.impl.ChannelN.basicConsume",
+                "com.rabbitmq.client.impl.recovery.AutorecoveringChannel.basicGet",
+                "com.rabbitmq.client.impl.recovery.AutorecoveringChannel.basicConsume",
+                "org.springframework.amqp.rabbit.core.RabbitTemplate.receive");
+    }
+
+    @Override
+    public boolean mayLeadTo(RequestSubject target, String queue) {
+        return target.kind().equals(Subjects.EXCHANGE) || super.mayLeadTo(target, queue);
+    }
+
+    /** A client acknowledges each delivery only once, while a message that it requeues can come for ever. */
+    @Override
+    public boolean showsProgress(String api) {
+        return api.equals("ACK") || super.showsProgress(api);
+    }
+
+    @Override
+    public Duration reconnectPause() {
+        return RECONNECT_PAUSE;
     }
 
     @Override
     public List<Hazard> hazards() {
-        return List.of(Hazard.before("nack", 3, "{node} refused the message", Hazard.anyOf("PUBLISH"))
-                .decides(new Verdict.AnswerWithError(NACK))
-                .with(Hazard.Trait.LEAVES_NO_TRACE, Hazard.Trait.SPARES_INPUT));
+        return operator.seesInside() ? new QueueHazards(operator).all() : List.of();
     }
 
     @Override
@@ -57,25 +105,39 @@ public final class RabbitProduction extends Production {
 
     @Override
     public void expire(EdgeRequest request) {
-        engine.reader().askAll(node -> {
-            node.connections().stream()
-                    .filter(connection -> connection.peer().equals(request.peer()))
-                    .forEach(ClientConnection::missHeartbeats);
-            return true;
-        });
+        operator.missHeartbeats(request.peer());
     }
 
-    /** A consumer is what must come back after a fault. */
+    /** The consumers must come back after a fault. */
     @Override
     public int population() {
-        return engine
-                .reader()
-                .askAll(node -> node.connections().stream()
-                        .flatMap(connection -> connection.channels().stream())
-                        .mapToInt(Channel::consumerCount)
-                        .sum())
-                .stream()
-                .mapToInt(count -> count)
-                .sum();
+        return operator.consumerCount();
+    }
+
+    @Override
+    public Optional<Boolean> isDrained() {
+        boolean areEmpty = operator.seesInside()
+                && engine.reader().queues().stream()
+                        .allMatch(queue -> clues.isTrueOf(queue, state -> state.readyCount() + state.heldCount() == 0));
+        return areEmpty && operator.consumerCount() == 0 ? Optional.empty() : Optional.of(areEmpty);
+    }
+
+    /** A queue that is not durable loses its messages whatever their publishers ask for. */
+    @Override
+    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+        List<String> durable = engine.reader().queues().stream()
+                .filter(QueueDefinition::isDurable)
+                .map(queue -> queue.name().label())
+                .toList();
+        return clues.findings("lost-message")
+                .filter(loss -> durable.contains(loss.subject()))
+                .anyMatch(loss -> excused.stream()
+                        .noneMatch(send -> send.clientId().equals(loss.client())
+                                || send.peer().endsWith(" " + loss.client())));
+    }
+
+    @Override
+    public List<String> factsOfUndoneWork() {
+        return clues.ofUndoneWork();
     }
 }

@@ -231,6 +231,17 @@ public final class QueueLink implements Notice.Receiver {
                 .ifPresent(recipient -> recipient.knock(knock.isWithdrawn()));
     }
 
+    /** {@return whether this node has a consumer of the queue} */
+    public boolean hasConsumers() {
+        return !recipients.isEmpty();
+    }
+
+    /** Ends the session with a classic queue, as a short loss of the way to its node does. The first batch of the next session tells the queue. */
+    public void interrupt() {
+        endSession();
+        call(id -> new QueueCommand.CloseChannel(id, 0), result -> {});
+    }
+
     void queueDeleted() {
         isDeleted = true;
         endSession();

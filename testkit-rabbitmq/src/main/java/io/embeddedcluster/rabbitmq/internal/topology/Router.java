@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -54,6 +55,24 @@ public final class Router {
         return List.copyOf(router.queues.values());
     }
 
+    /** {@return the queues of a message if its exchange had no bindings} */
+    public static List<QueueDefinition> routeWithoutBindings(
+            VirtualHost host, String exchange, List<String> keys, Table headers) {
+        return host.exchange(exchange)
+                .flatMap(known -> alternateOf(host, known))
+                .filter(other -> !other.isEmpty())
+                .map(other -> route(host, other, keys, headers))
+                .orElse(List.of());
+    }
+
+    /** {@return the exchange that gets the messages for which an exchange has no binding} */
+    public static Optional<String> alternateOf(VirtualHost host, Exchange exchange) {
+        return exchange.arguments()
+                .text(Exchange.ALTERNATE)
+                .or(() -> host.policyOf(exchange)
+                        .flatMap(policy -> policy.definition().text(Exchange.ALTERNATE)));
+    }
+
     /** As an alternate exchange, the default exchange has no bindings. */
     private void reachExchange(String name) {
         if (seenExchanges.add(name)) {
@@ -75,11 +94,7 @@ public final class Router {
             }
         }
         if (matching.isEmpty()) {
-            exchange.arguments()
-                    .text(Exchange.ALTERNATE)
-                    .or(() -> host.policyOf(exchange)
-                            .flatMap(policy -> policy.definition().text(Exchange.ALTERNATE)))
-                    .ifPresent(this::reachExchange);
+            alternateOf(host, exchange).ifPresent(this::reachExchange);
         }
     }
 

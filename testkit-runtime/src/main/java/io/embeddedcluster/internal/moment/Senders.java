@@ -1,0 +1,53 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tells the connections on which the application sends messages from the connections of the test. Without instances, a connection belongs to the test if it
+ * has sent before the first delivery to a consumer.
+ *
+ * <p>Threading: any thread.
+ */
+final class Senders {
+
+    private static final int MOST_CONNECTIONS = 10_000;
+
+    private record Sender(EdgeRequest request, boolean isInstance, boolean isEarly) {}
+
+    private final Moments moments;
+    private final Map<String, Sender> byPeer = new HashMap<>();
+    private boolean hasDelivered;
+
+    Senders(Moments moments) {
+        this.moments = moments;
+    }
+
+    synchronized void note(Occurrence occurrence) {
+        hasDelivered |= occurrence.role() == RequestRole.DELIVERS;
+        if (occurrence.role() == RequestRole.SENDS && byPeer.size() < MOST_CONNECTIONS) {
+            byPeer.computeIfAbsent(
+                    occurrence.request().peer(),
+                    peer -> new Sender(
+                            occurrence.request(), occurrence.instance().isPresent(), !hasDelivered));
+        }
+    }
+
+    /** Threading: any thread but an event loop. */
+    boolean hasTestLostMessage() {
+        Collection<EdgeRequest> excused = ofApplication();
+        return moments.members().stream().anyMatch(member -> member.production().hasLostUnsafeMessage(excused));
+    }
+
+    private synchronized List<EdgeRequest> ofApplication() {
+        boolean hasInstances = !moments.applications().isEmpty();
+        return byPeer.values().stream()
+                .filter(sender -> hasInstances ? sender.isInstance() : !(hasDelivered && sender.isEarly()))
+                .map(Sender::request)
+                .toList();
+    }
+}
