@@ -207,6 +207,13 @@
           <version>${spring.boot.version}</version>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <!-- The client of AMQP 1.0, which the testkit refuses. -->
+          <groupId>org.springframework.amqp</groupId>
+          <artifactId>spring-amqp-client</artifactId>
+          <version>${spring.amqp.version}</version>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

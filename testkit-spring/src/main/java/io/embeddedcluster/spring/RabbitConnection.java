@@ -1,0 +1,124 @@
+package io.embeddedcluster.spring;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.rabbitmq.RabbitCluster;
+import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
+import io.embeddedcluster.world.TrustedCertificate;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Puts the cluster into Spring Boot's {@code RabbitProperties} after they are bound, and Spring Boot makes its {@code RabbitConnectionDetails} from them.
+ * Our own bean of that type would not be enough: the properties can still switch TLS on, and before Spring Boot 3.5 only they can do so.
+ */
+record RabbitConnection(Supplier<RabbitCluster> cluster) implements BeanPostProcessor {
+
+    private static final Optional<Class<?>> DETAILS = ClusterBeans.firstType(
+            "org.springframework.boot.rabbitmq.autoconfigure.RabbitConnectionDetails",
+            "org.springframework.boot.amqp.autoconfigure.RabbitConnectionDetails",
+            "org.springframework.boot.autoconfigure.amqp.RabbitConnectionDetails");
+
+    /** {@return the type of the connection details in the application's version of Spring Boot} */
+    static Optional<Class<?>> detailsType() {
+        return DETAILS;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String beanName) {
+        if (bean.getClass().getName().matches("org\\.springframework\\.boot\\..*\\.RabbitProperties")) {
+            RabbitCluster rabbit = cluster.get();
+            BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(bean);
+            // The application's own addresses can contain its login, so they must be the last to go.
+            replaceLogin(properties, rabbit);
+            replaceTls(properties, rabbit.trustedCertificate());
+            replaceAddresses(properties, rabbit);
+        } else if (DETAILS.filter(type -> type.isInstance(bean)).isPresent()) {
+            requireOfCluster(bean, beanName);
+        }
+        return bean;
+    }
+
+    /** The application keeps what the definitions know, so that a wrong password or a missing permission fails the test. */
+    private static void replaceLogin(BeanWrapper properties, RabbitCluster rabbit) {
+        Object own = properties.getWrappedInstance();
+        Object user = call(own, "determineUsername");
+        Object virtualHost = Objects.requireNonNullElse(call(own, "determineVirtualHost"), "/");
+        boolean keepsUser = !rabbit.user().equals(user) && isDefined(rabbit, "users", user);
+        properties.setPropertyValue("password", keepsUser ? call(own, "determinePassword") : rabbit.password());
+        properties.setPropertyValue("username", keepsUser ? user : rabbit.user());
+        properties.setPropertyValue(
+                "virtualHost", isDefined(rabbit, "vhosts", virtualHost) ? virtualHost : rabbit.virtualHost());
+    }
+
+    private static boolean isDefined(RabbitCluster rabbit, String list, @Nullable Object name) {
+        return ((RabbitEngine) ClusterParts.of(rabbit).engine())
+                        .plan()
+                        .definitions()
+                        .map(text ->
+                                JsonParser.parseString(text).getAsJsonObject().get(list))
+                        .filter(JsonElement::isJsonArray)
+                        .stream()
+                        .flatMap(entries -> entries.getAsJsonArray().asList().stream())
+                        .anyMatch(entry -> entry.getAsJsonObject()
+                                .get("name")
+                                .getAsString()
+                                .equals(name));
+    }
+
+    private static void replaceTls(BeanWrapper properties, Optional<TrustedCertificate> trusted) {
+        Stream.of("bundle", "keyStore", "trustStore").forEach(name -> properties.setPropertyValue("ssl." + name, null));
+        properties.setPropertyValue("ssl.enabled", trusted.isPresent());
+        trusted.ifPresent(certificate -> {
+            properties.setPropertyValue(
+                    "ssl.trustStore", Path.of(certificate.path()).toUri().toString());
+            properties.setPropertyValue("ssl.trustStorePassword", certificate.password());
+            properties.setPropertyValue("ssl.trustStoreType", certificate.type());
+        });
+    }
+
+    private static void replaceAddresses(BeanWrapper properties, RabbitCluster rabbit) {
+        URI first = URI.create("amqp://" + rabbit.node(1).address());
+        properties.setPropertyValue("host", first.getHost());
+        properties.setPropertyValue("port", first.getPort());
+        // The addresses are one string in Spring Boot 3.2, and a list in later versions.
+        properties.setConversionService(DefaultConversionService.getSharedInstance());
+        properties.setPropertyValue("addresses", rabbit.addresses());
+    }
+
+    /** With connection details of its own, the application would use another server, and no fault of the test would reach it. */
+    private void requireOfCluster(Object details, String beanName) {
+        List<String> ofCluster =
+                cluster.get().nodes().stream().map(ClusterNode::address).toList();
+        for (Object address : (List<?>) Objects.requireNonNull(call(DETAILS.orElseThrow(), details, "getAddresses"))) {
+            String text = call(address, "host") + ":" + call(address, "port");
+            if (!ofCluster.contains(text)) {
+                throw new ExtensionConfigurationException("@EmbeddedRabbit: the bean " + beanName + " has the address "
+                        + text + " (expected: some of " + ofCluster + ", or no RabbitConnectionDetails of your own)");
+            }
+        }
+    }
+
+    private static @Nullable Object call(Object target, String getter) {
+        return call(target.getClass(), target, getter);
+    }
+
+    private static @Nullable Object call(Class<?> type, Object target, String getter) {
+        return ReflectionUtils.invokeMethod(ClassUtils.getMethod(type, getter), target);
+    }
+}
