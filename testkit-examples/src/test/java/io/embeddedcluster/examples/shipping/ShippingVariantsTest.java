@@ -22,6 +22,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 
@@ -83,9 +84,15 @@ class ShippingVariantsTest {
     @Test
     @Tag("seeds")
     void correctServicePassesFiftyRuns() {
-        run(FiftyRunsTestCase.class)
-                .testEvents()
-                .assertStatistics(statistics -> statistics.started(50).succeeded(50));
+        Events runs = run(FiftyRunsTestCase.class).testEvents();
+
+        assertThat(runs.failed()
+                        .map(event -> event.getRequiredPayload(TestExecutionResult.class)
+                                .getThrowable()
+                                .orElseThrow()
+                                .toString()))
+                .isEmpty();
+        assertThat(runs.succeeded().count()).isEqualTo(50);
     }
 
     @DirtiesContext
