@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.channel;
 
+import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
 import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.MethodId;
@@ -7,15 +8,17 @@ import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import java.util.function.Consumer;
 
-/** A channel without a socket, for the queues with which a cluster starts. So they meet the same rules and errors as any client. */
+/** A channel without a socket, for the management API and for the start of a cluster. So they meet the same rules and errors as any client. */
 public final class DirectClient implements ChannelOwner {
 
+    private final Host host;
     private final Login login;
     private final Channel channel;
     private Consumer<ServerMethod> answers = answer -> {};
 
     /** Opens the channel. */
     public DirectClient(Broker broker, String user, String virtualHost, boolean isTrusted) {
+        this.host = broker.node().host();
         this.login = new Login(broker.node().ids().next(), user, virtualHost, "management", isTrusted);
         this.channel = new Channel(broker, this, 1);
         channel.accept(new Request(new ClientMethod.Plain(MethodId.CHANNEL_OPEN)));
@@ -24,11 +27,16 @@ public final class DirectClient implements ChannelOwner {
     /**
      * Serves a request.
      *
-     * @param receiver gets all methods of the server until the next call. An error is a {@link ServerMethod.Close}, and ends the channel
+     * @param receiver gets all methods of the server until the next call, each in a task of its own. An error is a {@link ServerMethod.Close}, and ends the channel
      */
     public void send(Request request, Consumer<ServerMethod> receiver) {
-        answers = receiver;
+        answers = answer -> host.execute(() -> receiver.accept(answer));
         channel.accept(request);
+    }
+
+    /** Ends the channel, and gives its unacknowledged messages back. */
+    public void close() {
+        channel.abort();
     }
 
     @Override

@@ -47,6 +47,8 @@ public final class MetadataStore implements StateMachine {
     private @Nullable RaftNode raft;
     private Runnable whenChanged = () -> {};
     private long lastNumber;
+    private long appliedCount;
+    private long announcedCount;
     private long oldestAtLastTick;
 
     /** Makes the store of one run of a node. Each cluster begins with the default user and the default virtual host. */
@@ -57,7 +59,7 @@ public final class MetadataStore implements StateMachine {
                 new Change.PutUser(User.withPassword(config.user(), config.password(), List.of("administrator"))),
                 new Change.PutVirtualHost(
                         config.virtualHost(), Table.EMPTY.with("description", "Default virtual host")),
-                new Change.PutPermission(config.virtualHost(), Permission.all(config.user()))));
+                new Change.PutPermission(Permission.all(config.virtualHost(), config.user()))));
     }
 
     /**
@@ -77,6 +79,11 @@ public final class MetadataStore implements StateMachine {
         return topology;
     }
 
+    /** {@return how many changes this node has put into effect} */
+    public long version() {
+        return announcedCount;
+    }
+
     /** {@return whether this node knows a leader} */
     public boolean hasLeader() {
         return raft != null && raft.leader() != null;
@@ -92,6 +99,12 @@ public final class MetadataStore implements StateMachine {
                     whenApplied));
             send(open.getLast());
         }
+    }
+
+    /** Sends at least one change, and runs a step when this node has applied all changes. */
+    public void submit(List<? extends Change> changes, Runnable whenApplied) {
+        changes.subList(0, changes.size() - 1).forEach(change -> submit(change, () -> {}));
+        submit(changes.get(changes.size() - 1), whenApplied);
     }
 
     private void send(Open change) {
@@ -125,12 +138,14 @@ public final class MetadataStore implements StateMachine {
                 : mark.runId() > last.runId() && mark.number() == 1) {
             marks.put(Ids.nodeOf(mark.runId()), mark);
             Change.read(in).apply(topology);
+            appliedCount++;
             host.execute(this::afterChanges);
         }
     }
 
     /** Runs outside of Raft's own code, because the listener starts and stops other groups. */
     private void afterChanges() {
+        announcedCount = appliedCount;
         whenChanged.run();
         Mark own = marks.getOrDefault(Ids.nodeOf(runId), new Mark(0, 0));
         while (own.runId() == runId && !open.isEmpty() && open.getFirst().number() <= own.number()) {
@@ -142,7 +157,8 @@ public final class MetadataStore implements StateMachine {
     public ByteBuffer snapshot() {
         return FieldWriter.bytesOf(out -> out.list(
                         marks.values(), (mark, each) -> each.int64(mark.runId()).int64(mark.number()))
-                .list(topology.asChanges(), Change::write));
+                .list(topology.asChanges(), Change::write)
+                .int64(appliedCount));
     }
 
     @Override
@@ -152,6 +168,7 @@ public final class MetadataStore implements StateMachine {
         in.list(each -> new Mark(each.int64(), each.int64()))
                 .forEach(mark -> marks.put(Ids.nodeOf(mark.runId()), mark));
         topology.replace(in.list(Change::read));
+        appliedCount = in.int64();
         host.execute(this::afterChanges);
     }
 }

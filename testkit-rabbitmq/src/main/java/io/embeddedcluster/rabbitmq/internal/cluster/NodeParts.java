@@ -53,7 +53,7 @@ public record NodeParts(
 
     /** {@return the name of the cluster, which a global parameter can change} */
     public String clusterName() {
-        return config().clusterName();
+        return topology().globalParameters().text(RabbitConfig.CLUSTER_NAME).orElse(config().clusterName());
     }
 
     /** Runs work that uses the disk, and ends the node if the disk fails. */

@@ -43,7 +43,9 @@ public final class Peers {
         NOTICES,
         REPLY,
         REPLY_QUESTION,
-        REPLY_ANSWER
+        REPLY_ANSWER,
+        SURVEY_QUESTION,
+        SURVEY_ANSWER
     }
 
     /** Gets the messages of one subject. */

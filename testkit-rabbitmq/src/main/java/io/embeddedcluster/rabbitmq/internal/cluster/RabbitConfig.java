@@ -21,6 +21,9 @@ public final class RabbitConfig {
     /** The release whose answers the nodes give. */
     public static final String VERSION = "4.2.5";
 
+    /** The name of a setting, and of the global parameter that replaces it. */
+    public static final String CLUSTER_NAME = "cluster_name";
+
     /** The smallest frame size that a client may choose, and the limit until the client has chosen. */
     public static final int LEAST_FRAME_BYTES = 8_192;
 
@@ -42,7 +45,7 @@ public final class RabbitConfig {
     private static SortedMap<String, ConfigDefinition> definitions() {
         ConfigDefinitions all = new ConfigDefinitions();
         all.add("channel_max", ConfigType.INT, "2047", ConfigRule.between(0, MOST_INT16));
-        all.add("cluster_name", ConfigType.STRING, "rabbit-1@localhost", ConfigRule.NONE);
+        all.add(CLUSTER_NAME, ConfigType.STRING, "rabbit-1@localhost", ConfigRule.NONE);
         all.add("consumer_timeout", ConfigType.INT, "1800000", ConfigRule.atLeast(1));
         all.add("default_pass", ConfigType.STRING, "guest", ConfigRule.NONE);
         all.add("default_queue_type", ConfigType.STRING, "classic", ConfigRule.oneOf("classic", "quorum"));
@@ -79,7 +82,7 @@ public final class RabbitConfig {
 
     /** {@return the name of the cluster} */
     public String clusterName() {
-        return values.stringValue("cluster_name");
+        return values.stringValue(CLUSTER_NAME);
     }
 
     /** {@return the longest time from a delivery to its acknowledgement} */

@@ -20,6 +20,9 @@ import io.embeddedcluster.rabbitmq.internal.check.MessageLedger;
 import io.embeddedcluster.rabbitmq.internal.cluster.Alarm;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeSetup;
+import io.embeddedcluster.rabbitmq.internal.definitions.Definitions;
+import io.embeddedcluster.rabbitmq.internal.definitions.Fields;
+import io.embeddedcluster.rabbitmq.internal.definitions.InvalidInputException;
 import io.embeddedcluster.rabbitmq.internal.message.Promise;
 import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
 import io.embeddedcluster.rabbitmq.internal.queue.QueueState;
@@ -37,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -63,9 +67,9 @@ public final class NodesEngine extends RabbitEngine {
     private final RabbitHistory history;
 
     /**
-     * Starts the nodes, and declares queues through one node after the other.
+     * Starts the nodes, imports the definitions, and declares queues through one node after the other.
      *
-     * @throws IllegalArgumentException if a node refuses a queue
+     * @throws IllegalArgumentException if a node refuses the definitions or a queue
      */
     public NodesEngine(LiveNodes live, ClusterPlan plan) {
         super(live, plan);
@@ -80,15 +84,10 @@ public final class NodesEngine extends RabbitEngine {
             IntStream.range(0, nodeCount)
                     .forEach(index -> slots.get(nodeCount - 1 - index).start());
             live.await("all nodes serve clients", this::hasRecovered);
+            plan.definitions().ifPresent(this::importDefinitions);
             IntStream.range(0, queues.size())
                     .forEach(index -> declare(slots.get(index % nodeCount), queues.get(index)));
-            live.await(
-                    "all nodes know the leaders of the queues",
-                    () -> reader.askAll(node -> node.topology().queues().size()).stream()
-                                            .distinct()
-                                            .count()
-                                    == 1
-                            && hasRecovered());
+            live.await("all nodes know the leaders of the queues", () -> haveOneTopology() && hasRecovered());
         } catch (RuntimeException failure) {
             closeNodes();
             throw failure;
@@ -109,6 +108,29 @@ public final class NodesEngine extends RabbitEngine {
                 history.operations,
                 reason -> slots.get(number - 1).endNow(false, reason));
         slots.add(addNode(host -> new RabbitNode(host, setup)));
+    }
+
+    private void importDefinitions(String json) {
+        CompletableFuture<Optional<InvalidInputException>> refusal = new CompletableFuture<>();
+        try {
+            Definitions definitions = new Definitions(Fields.parse(json), Optional.empty());
+            slots.get(0).ask("import the definitions", node -> {
+                definitions.importAt(node.broker(), config().user(), refusal::complete);
+                return true;
+            });
+        } catch (InvalidInputException broken) {
+            refusal.complete(Optional.of(broken));
+        }
+        live.await("all nodes have the definitions", () -> refusal.isDone() && haveOneTopology());
+        refusal.join().ifPresent(error -> {
+            throw new IllegalArgumentException("definitions: " + error.sentence());
+        });
+    }
+
+    private boolean haveOneTopology() {
+        return Set.copyOf(reader.askAll(node -> node.broker().node().metadata().version()))
+                        .size()
+                == 1;
     }
 
     private void declare(NodeSlot<RabbitNode> slot, ClientMethod.DeclareQueue queue) {

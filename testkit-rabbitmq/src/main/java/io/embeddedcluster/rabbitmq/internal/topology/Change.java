@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.topology;
 
 import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
+import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
 
@@ -13,7 +14,7 @@ public sealed interface Change {
     /** Changes the topology. */
     void apply(Topology topology);
 
-    /** Writes what {@link #read} reads. */
+    /** Writes the fields that {@link #read} reads. */
     void write(FieldWriter out);
 
     /** Reads a change. */
@@ -24,10 +25,11 @@ public sealed interface Change {
             case "-vhost" -> new RemoveVirtualHost(in.longText());
             case "+user" -> new PutUser(User.read(in));
             case "-user" -> new RemoveUser(in.longText());
-            case "+permission" -> new PutPermission(in.longText(), Permission.readFrom(in));
-            case "-permission" -> new RemovePermissions(in.longText(), in.longText(), in.flag());
+            case "+permission" -> new PutPermission(Permission.readFrom(in));
+            case "-permission" -> new RemovePermission(Permission.readFrom(in));
             case "+policy" -> new PutPolicy(in.longText(), Policy.read(in));
-            case "-policy" -> new RemovePolicy(in.longText(), in.longText());
+            case "-policy" -> new RemovePolicy(in.longText(), Policy.read(in));
+            case "parameter" -> new SetGlobalParameter(in.shortText(), FieldValue.read(in));
             case "+exchange" -> new AddExchange(Exchange.read(in));
             case "-exchange" -> new RemoveExchange(Resource.read(in), in.flag());
             case "+queue" -> new AddQueue(QueueDefinition.read(in));
@@ -93,32 +95,32 @@ public sealed interface Change {
     }
 
     /** Creates or replaces a permission. */
-    record PutPermission(String virtualHost, Permission permission) implements Change {
+    record PutPermission(Permission permission) implements Change {
         @Override
         public void apply(Topology topology) {
             topology.user(permission.user())
-                    .flatMap(user -> topology.virtualHost(virtualHost))
+                    .flatMap(user -> topology.virtualHost(permission.virtualHost()))
                     .ifPresent(host -> host.put(permission));
         }
 
         @Override
         public void write(FieldWriter out) {
-            permission.writeTo(out.shortText("+permission").longText(virtualHost));
+            permission.writeTo(out.shortText("+permission"));
         }
     }
 
-    /** Deletes the permission of a user for a virtual host, or all permissions of the user for its topics. */
-    record RemovePermissions(String virtualHost, String user, boolean areForTopics) implements Change {
+    /** Deletes a permission, also if it has other patterns by now. */
+    record RemovePermission(Permission permission) implements Change {
         @Override
         public void apply(Topology topology) {
-            topology.virtualHost(virtualHost)
-                    .ifPresent(host -> host.removePermissions(each ->
-                            each.user().equals(user) && each.topicExchange().isPresent() == areForTopics));
+            topology.virtualHost(permission.virtualHost())
+                    .ifPresent(host ->
+                            host.removePermissions(each -> each.isFor(permission.user(), permission.topicExchange())));
         }
 
         @Override
         public void write(FieldWriter out) {
-            out.shortText("-permission").longText(virtualHost).longText(user).flag(areForTopics);
+            permission.writeTo(out.shortText("-permission"));
         }
     }
 
@@ -135,16 +137,29 @@ public sealed interface Change {
         }
     }
 
-    /** Deletes a policy. */
-    record RemovePolicy(String virtualHost, String name) implements Change {
+    /** Deletes a policy, also if it has another definition by now. */
+    record RemovePolicy(String virtualHost, Policy policy) implements Change {
         @Override
         public void apply(Topology topology) {
-            topology.changePolicies(virtualHost, host -> host.removePolicy(name));
+            topology.changePolicies(virtualHost, host -> host.remove(policy));
         }
 
         @Override
         public void write(FieldWriter out) {
-            out.shortText("-policy").longText(virtualHost).longText(name);
+            policy.write(out.shortText("-policy").longText(virtualHost));
+        }
+    }
+
+    /** Sets a parameter of the cluster. The value {@link FieldValue.None} deletes the parameter. */
+    record SetGlobalParameter(String name, FieldValue value) implements Change {
+        @Override
+        public void apply(Topology topology) {
+            topology.setGlobalParameter(name, value);
+        }
+
+        @Override
+        public void write(FieldWriter out) {
+            value.write(out.shortText("parameter").shortText(name).octet(value.type()));
         }
     }
 

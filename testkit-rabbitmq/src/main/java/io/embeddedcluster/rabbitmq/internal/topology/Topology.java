@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.topology;
 
+import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ public final class Topology {
     private final Map<String, User> users = new TreeMap<>();
     private final Map<Long, QueueDefinition> queuesById = new LinkedHashMap<>();
     private final Set<Long> changedQueueIds = new LinkedHashSet<>();
+    private Table globalParameters = Table.EMPTY;
     private boolean mayHaveLostAccess;
 
     /** {@return the virtual host with this name} */
@@ -40,6 +42,11 @@ public final class Topology {
         return List.copyOf(users.values());
     }
 
+    /** {@return the parameters of the cluster, such as {@code cluster_name}} */
+    public Table globalParameters() {
+        return globalParameters;
+    }
+
     /** {@return the queue with this id} */
     public Optional<QueueDefinition> queue(long id) {
         return Optional.ofNullable(queuesById.get(id));
@@ -55,11 +62,10 @@ public final class Topology {
         return List.copyOf(queuesById.values());
     }
 
-    /** {@return the arguments of a queue together with its policy} */
+    /** {@return the arguments of a queue together with its policies} */
     public Table effectiveArguments(QueueDefinition queue) {
         return virtualHost(queue.name().virtualHost())
-                .flatMap(host -> host.policyOf(queue))
-                .map(policy -> QueueArguments.merge(queue, policy.definition()))
+                .map(host -> QueueArguments.merge(queue, host.effectivePolicy(queue)))
                 .orElse(queue.arguments());
     }
 
@@ -81,9 +87,10 @@ public final class Topology {
     public List<Change> asChanges() {
         List<Change> changes = new ArrayList<>();
         users.values().forEach(user -> changes.add(new Change.PutUser(user)));
+        globalParameters.fields().forEach((name, value) -> changes.add(new Change.SetGlobalParameter(name, value)));
         for (VirtualHost host : virtualHosts.values()) {
             changes.add(new Change.PutVirtualHost(host.name(), host.metadata()));
-            host.permissions().forEach(permission -> changes.add(new Change.PutPermission(host.name(), permission)));
+            host.permissions().forEach(permission -> changes.add(new Change.PutPermission(permission)));
             host.policies().forEach(policy -> changes.add(new Change.PutPolicy(host.name(), policy)));
             host.exchanges().forEach(exchange -> changes.add(new Change.AddExchange(exchange)));
             host.queues().forEach(queue -> changes.add(new Change.AddQueue(queue)));
@@ -96,6 +103,7 @@ public final class Topology {
     public void replace(List<Change> changes) {
         List.copyOf(virtualHosts.keySet()).forEach(this::removeVirtualHost);
         users.clear();
+        globalParameters = Table.EMPTY;
         changes.forEach(change -> change.apply(this));
     }
 
@@ -111,6 +119,11 @@ public final class Topology {
                 }));
         virtualHosts.remove(name);
         mayHaveLostAccess = true;
+    }
+
+    void setGlobalParameter(String name, FieldValue value) {
+        globalParameters =
+                value instanceof FieldValue.None ? globalParameters.without(name) : globalParameters.with(name, value);
     }
 
     void put(User user) {

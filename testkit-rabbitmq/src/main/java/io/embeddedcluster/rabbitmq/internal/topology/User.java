@@ -19,7 +19,9 @@ import java.util.List;
  */
 public record User(String name, String passwordHash, String algorithm, List<String> tags) {
 
-    private static final String DEFAULT_ALGORITHM = "SHA-256";
+    /** The algorithm for a new password. */
+    public static final String DEFAULT_ALGORITHM = "SHA-256";
+
     private static final int SALT_BYTES = 4;
 
     /** {@return a user with this password} A test has no secrets, so the salt follows from the name. */
@@ -28,10 +30,11 @@ public record User(String name, String passwordHash, String algorithm, List<Stri
         return new User(name, hash(DEFAULT_ALGORITHM, salt, password), DEFAULT_ALGORITHM, List.copyOf(tags));
     }
 
-    /** {@return whether this is the password of the user} */
+    /** {@return whether this is the password of the user} RabbitMQ never accepts an empty password. */
     public boolean hasPassword(String password) {
         byte[] known = Base64.getDecoder().decode(passwordHash);
-        return known.length > SALT_BYTES
+        return !password.isEmpty()
+                && known.length > SALT_BYTES
                 && hash(algorithm, Arrays.copyOf(known, SALT_BYTES), password).equals(passwordHash);
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** The exchanges, queues, bindings, policies and permissions of one virtual host. */
@@ -26,7 +27,8 @@ public final class VirtualHost {
     /** By their source, and then by their key. No inner collection is empty. */
     private final Map<String, Map<String, Set<Binding>>> bindings = new LinkedHashMap<>();
 
-    private final Map<String, Policy> policies = new TreeMap<>();
+    private final Set<Policy> policies =
+            new TreeSet<>(Comparator.comparing(Policy::name).thenComparing(Policy::isOfOperator));
     private final List<Permission> permissions = new ArrayList<>();
     private Table metadata = Table.EMPTY;
 
@@ -56,7 +58,7 @@ public final class VirtualHost {
         return name;
     }
 
-    /** {@return {@code description}, {@code tags} and {@code default_queue_type}, as far as they are set} */
+    /** {@return {@code description}, {@code tags}, {@code default_queue_type} and {@code protected_from_deletion}, as far as they are set} */
     public Table metadata() {
         return metadata;
     }
@@ -111,23 +113,31 @@ public final class VirtualHost {
         return bindings.containsKey(exchange);
     }
 
-    /** {@return all policies, sorted by name} */
+    /** {@return all policies and operator policies, sorted by name} */
     public List<Policy> policies() {
-        return List.copyOf(policies.values());
+        return List.copyOf(policies);
     }
 
-    /** {@return the one policy that applies to a queue} */
-    public Optional<Policy> policyOf(QueueDefinition queue) {
-        return highest(policy -> policy.appliesTo(queue));
+    /** {@return the one policy, or the one operator policy, that applies to a queue} */
+    public Optional<Policy> policyOf(QueueDefinition queue, boolean isOfOperator) {
+        return highest(policy -> policy.isOfOperator() == isOfOperator && policy.appliesTo(queue));
+    }
+
+    /** {@return the settings that a queue gets from its policy and its operator policy} */
+    public Table effectivePolicy(QueueDefinition queue) {
+        Table settings = policyOf(queue, false).map(Policy::definition).orElse(Table.EMPTY);
+        return policyOf(queue, true)
+                .map(operator -> operator.restrict(settings))
+                .orElse(settings);
     }
 
     /** {@return the one policy that applies to an exchange} */
     public Optional<Policy> policyOf(Exchange exchange) {
-        return highest(policy -> policy.appliesTo(exchange));
+        return highest(policy -> !policy.isOfOperator() && policy.appliesTo(exchange));
     }
 
     private Optional<Policy> highest(Predicate<Policy> applies) {
-        return policies.values().stream().filter(applies).max(Comparator.comparingInt(Policy::priority));
+        return policies.stream().filter(applies).max(Comparator.comparingInt(Policy::priority));
     }
 
     /** {@return the permissions of all users, with the permissions for topics} */
@@ -193,10 +203,11 @@ public final class VirtualHost {
     }
 
     void put(Policy policy) {
-        policies.put(policy.name(), policy);
+        remove(policy);
+        policies.add(policy);
     }
 
-    void removePolicy(String policy) {
+    void remove(Policy policy) {
         policies.remove(policy);
     }
 
