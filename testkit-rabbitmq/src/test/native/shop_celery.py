@@ -19,7 +19,7 @@ app.conf.update(
     task_default_queue="orders",
     task_publish_retry_policy=RETRIES,
     task_queues=[Queue("orders", queue_arguments={"x-queue-type": "quorum"})],
-    # The queue for remote control is a classic queue with a fixed name. While its node is down, a worker cannot declare it, and ends.
+    # The queue for remote control is a classic queue with a fixed name. While its node is down, a worker cannot declare it, and does no work.
     worker_enable_remote_control=False,
 )
 

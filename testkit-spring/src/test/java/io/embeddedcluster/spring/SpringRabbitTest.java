@@ -1,6 +1,7 @@
 package io.embeddedcluster.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
@@ -104,6 +105,28 @@ class SpringRabbitTest {
         @Test
         void applicationTrustsTheNodes(RabbitCluster rabbit, @Autowired RabbitTemplate template) {
             assertSends(template, rabbit, "/");
+        }
+    }
+
+    @Nested
+    @SpringBootTest(classes = Orders.class)
+    @EmbeddedRabbit(nodes = 1, definitions = "definitions.json")
+    class WithDefinitions {
+
+        @DynamicPropertySource
+        static void addresses(DynamicPropertyRegistry properties) {
+            properties.add("spring.rabbitmq.addresses", () -> production("amqp", "sales"));
+        }
+
+        @Test
+        void applicationKeepsItsUserAndLacksItsMissingPermission(
+                RabbitCluster rabbit, @Autowired RabbitTemplate template) {
+            assertSends(template, rabbit, "sales");
+
+            assertThatThrownBy(() -> template.receive("orders"))
+                    .rootCause()
+                    .hasMessageContaining("ACCESS_REFUSED")
+                    .hasMessageContaining("user 'shop'");
         }
     }
 }
