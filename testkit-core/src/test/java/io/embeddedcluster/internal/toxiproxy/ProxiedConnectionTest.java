@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.toxiproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import java.net.URI;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Request;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Response;
@@ -51,7 +52,7 @@ class ProxiedConnectionTest {
     }
 
     private String ask(String method, String path, String body) {
-        Response response = api.answer(new Request(method, path, "test", "", body));
+        Response response = api.answer(new Request(method, URI.create(path), Map.of(), body));
         assertThat(response.status()).as(response.toString()).isBetween(200, 204);
         return response.json().orElse("");
     }

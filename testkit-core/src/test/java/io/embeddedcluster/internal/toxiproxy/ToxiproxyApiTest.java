@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.net.URI;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Request;
@@ -34,7 +35,7 @@ class ToxiproxyApiTest {
     }
 
     private Response ask(String method, String path, String body) {
-        return api.answer(new Request(method, path, "test", "", body));
+        return api.answer(new Request(method, URI.create(path), Map.of(), body));
     }
 
     private JsonElement json(int status, String method, String path, String body) {
@@ -407,7 +408,7 @@ class ToxiproxyApiTest {
         }
         refuses(405, "method not allowed", "DELETE", "/proxies", "");
         refuses(405, "method not allowed", "GET", "/reset", "");
-        assertThat(api.answer(new Request("GET", "/version", "Mozilla/5.0", "", ""))
+        assertThat(api.answer(new Request("GET", URI.create("/version"), Map.of("user-agent", "Mozilla/5.0"), ""))
                         .status())
                 .isEqualTo(403);
         assertThat(object(200, "GET", "/version", "").get("version").getAsString())

@@ -101,10 +101,14 @@ public final class MetadataStore implements StateMachine {
         }
     }
 
-    /** Sends at least one change, and runs a step when this node has applied all changes. */
+    /** Sends some changes, and runs a step when this node has applied all of them. */
     public void submit(List<? extends Change> changes, Runnable whenApplied) {
-        changes.subList(0, changes.size() - 1).forEach(change -> submit(change, () -> {}));
-        submit(changes.get(changes.size() - 1), whenApplied);
+        if (changes.isEmpty()) {
+            host.execute(whenApplied);
+        } else {
+            changes.subList(0, changes.size() - 1).forEach(change -> submit(change, () -> {}));
+            submit(changes.get(changes.size() - 1), whenApplied);
+        }
     }
 
     private void send(Open change) {

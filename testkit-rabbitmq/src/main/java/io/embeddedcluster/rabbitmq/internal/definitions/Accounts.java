@@ -23,7 +23,8 @@ public final class Accounts {
     /** The key in the metadata of a virtual host that forbids its deletion. */
     public static final String PROTECTED = "protected_from_deletion";
 
-    static final String QUEUE_TYPE = "default_queue_type";
+    /** The key in the metadata of a virtual host with the type of its new queues. */
+    public static final String QUEUE_TYPE = "default_queue_type";
 
     private static final List<String> ALGORITHMS = List.of(User.DEFAULT_ALGORITHM, "SHA-512", "MD5");
 

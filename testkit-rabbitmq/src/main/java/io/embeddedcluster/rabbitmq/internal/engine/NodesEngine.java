@@ -64,6 +64,7 @@ public final class NodesEngine extends RabbitEngine {
     private final List<List<Alarm>> raisedAlarms = new ArrayList<>();
     private final Map<Promise, AtomicLong> brokenPromises = new ConcurrentHashMap<>();
     private final QueueReader reader = new QueueReader(slots);
+    private final Map<Integer, ManagementPort> managementPorts = new ConcurrentHashMap<>();
     private final RabbitHistory history;
 
     /**
@@ -88,6 +89,9 @@ public final class NodesEngine extends RabbitEngine {
             IntStream.range(0, queues.size())
                     .forEach(index -> declare(slots.get(index % nodeCount), queues.get(index)));
             live.await("all nodes know the leaders of the queues", () -> haveOneTopology() && hasRecovered());
+            if (plan.firstHttpPort() != 0) {
+                management(1);
+            }
         } catch (RuntimeException failure) {
             closeNodes();
             throw failure;
@@ -205,7 +209,11 @@ public final class NodesEngine extends RabbitEngine {
 
     @Override
     public InetSocketAddress management(int number) {
-        throw new UnsupportedOperationException("the management API is not supported by engine " + name());
+        return managementPorts
+                .computeIfAbsent(
+                        number,
+                        key -> new ManagementPort(slots.get(number - 1), plan().httpPort(number), plan().hasTls()))
+                .address();
     }
 
     private QueueDefinition definition(Resource name) {
@@ -308,6 +316,7 @@ public final class NodesEngine extends RabbitEngine {
     protected void closeNodes() {
         try (history.operations;
                 history.events) {
+            managementPorts.values().forEach(ManagementPort::close);
             super.closeNodes();
         }
     }

@@ -12,6 +12,7 @@ import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeSetup;
 import io.embeddedcluster.rabbitmq.internal.connection.ClientConnection;
 import io.embeddedcluster.rabbitmq.internal.link.QueueLinks;
+import io.embeddedcluster.rabbitmq.internal.management.ManagementApi;
 import io.embeddedcluster.rabbitmq.internal.replica.HostedQueues;
 import io.embeddedcluster.rabbitmq.internal.topology.Change;
 import io.embeddedcluster.rabbitmq.internal.topology.Topology;
@@ -44,6 +45,7 @@ public final class RabbitNode implements NodeProgram {
     private final NodeParts node;
     private final Broker broker;
     private final HostedQueues queues;
+    private final ManagementApi management;
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private State state = State.STARTING;
 
@@ -52,6 +54,7 @@ public final class RabbitNode implements NodeProgram {
         this.node = NodeParts.of(host, setup);
         this.broker = new Broker(node, new QueueLinks(node), new DirectReplies(node));
         this.queues = new HostedQueues(node, broker.links());
+        this.management = new ManagementApi(broker, queues, this::connections, this::isServing);
     }
 
     @Override
@@ -184,6 +187,11 @@ public final class RabbitNode implements NodeProgram {
     /** {@return the queues of which this node is a member} */
     public HostedQueues queues() {
         return queues;
+    }
+
+    /** {@return the management API} */
+    public ManagementApi management() {
+        return management;
     }
 
     /** {@return the sockets of all clients} */

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.host.live;
 
-import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
@@ -9,10 +8,17 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,19 +31,19 @@ import java.util.concurrent.TimeUnit;
 /**
  * An HTTP server on a port of the loopback address, which answers with JSON.
  *
- * <p>Threading: each request is read on a daemon thread of its own. The handler answers the requests one after the other.
+ * <p>Threading: each request is read on a daemon thread of its own.
  */
 public final class HttpEndpoint implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
-    /** A client that has not sent its whole request after this time loses its connection. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    /** A client that has no answer after this time loses its connection. */
+    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     /** A further request loses its connection. */
     private static final int MAX_OPEN_REQUESTS = 256;
 
-    private static final int MAX_BODY_BYTES = 1 << 20;
+    private static final int USUAL_MAX_BODY_BYTES = 1 << 20;
     private static final int NO_BODY = -1;
     private static final int UNAUTHORIZED = 401;
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
@@ -53,20 +59,65 @@ public final class HttpEndpoint implements AutoCloseable {
     /**
      * An HTTP request.
      *
-     * @param path decoded, without the query
-     * @param authorization the header with the client's credentials; empty if there is none
+     * @param headers the first value of each header, by its name in lower case
      */
-    public record Request(String method, String path, String userAgent, String authorization, String body) {}
+    public record Request(String method, URI target, Map<String, String> headers, String body) {
+
+        /** {@return the decoded path, without the query} */
+        public String path() {
+            return target.getPath();
+        }
+
+        /** {@return the decoded parts of the path, which can contain a slash} A slash at the end of the path does not count. */
+        public List<String> segments() {
+            return Arrays.stream(target.getRawPath().split("/"))
+                    .skip(1)
+                    .map(segment -> decode(segment.replace("+", "%2B")))
+                    .toList();
+        }
+
+        /** {@return the first value of each parameter of the query, decoded} */
+        public Map<String, String> query() {
+            Map<String, String> parameters = new TreeMap<>();
+            for (String parameter :
+                    Objects.requireNonNullElse(target.getRawQuery(), "").split("&", -1)) {
+                String[] both = parameter.split("=", 2);
+                parameters.putIfAbsent(decode(both[0]), both.length == 2 ? decode(both[1]) : "");
+            }
+            return parameters;
+        }
+
+        private static String decode(String text) {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        }
+
+        /** {@return the header that names the client's program; empty if there is none} */
+        public String userAgent() {
+            return headers.getOrDefault("user-agent", "");
+        }
+
+        /** {@return the header with the client's credentials; empty if there is none} */
+        public String authorization() {
+            return headers.getOrDefault("authorization", "");
+        }
+    }
 
     /**
      * An HTTP response.
      *
      * @param json the body, if there is one
      */
-    public record Response(int status, Optional<String> json) {}
+    public record Response(int status, Optional<String> json, Map<String, String> headers) {
+
+        /** Makes a response with only the usual headers. */
+        public Response(int status, Optional<String> json) {
+            this(status, json, Map.of());
+        }
+    }
 
     private final HttpServer server;
 
+    private final int maxBodyBytes;
     private final Handler handler;
     private final ExecutorService readers = new ThreadPoolExecutor(
             0,
@@ -77,20 +128,36 @@ public final class HttpEndpoint implements AutoCloseable {
             HttpEndpoint::daemon);
     private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor(HttpEndpoint::daemon);
 
-    private HttpEndpoint(HttpServer server, Handler handler) {
+    private HttpEndpoint(HttpServer server, int maxBodyBytes, Handler handler) {
         this.server = server;
+        this.maxBodyBytes = maxBodyBytes;
         this.handler = handler;
     }
 
     /**
-     * Opens a free port.
+     * Opens a free port. The handler answers the requests one after the other.
      *
      * @throws UncheckedIOException if no port can be opened
      */
     public static HttpEndpoint open(Handler handler) {
+        Object turn = new Object();
+        return openConcurrent(0, USUAL_MAX_BODY_BYTES, request -> {
+            synchronized (turn) {
+                return handler.answer(request);
+            }
+        });
+    }
+
+    /**
+     * Opens a port. The handler can answer several requests at the same time.
+     *
+     * @param port 0 for any free port
+     * @throws UncheckedIOException if the port cannot be opened
+     */
+    public static HttpEndpoint openConcurrent(int port, int maxBodyBytes, Handler handler) {
         try {
-            HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), 0), 0);
-            HttpEndpoint endpoint = new HttpEndpoint(server, handler);
+            HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), port), 0);
+            HttpEndpoint endpoint = new HttpEndpoint(server, maxBodyBytes, handler);
             server.createContext("/", endpoint::serve);
             server.setExecutor(endpoint::read);
             startOnDaemon(server);
@@ -127,23 +194,20 @@ public final class HttpEndpoint implements AutoCloseable {
     }
 
     private Response answer(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
-        if (body.length > MAX_BODY_BYTES) {
+        byte[] body = exchange.getRequestBody().readNBytes(maxBodyBytes + 1);
+        if (body.length > maxBodyBytes) {
             return new Response(
                     HttpURLConnection.HTTP_ENTITY_TOO_LARGE,
-                    Optional.of(
-                            "{\"error\":\"the body is too long (expected: at most " + MAX_BODY_BYTES + " bytes)\"}"));
+                    Optional.of("{\"error\":\"the body is too long (expected: at most " + maxBodyBytes + " bytes)\"}"));
         }
-        Headers headers = exchange.getRequestHeaders();
-        Request request = new Request(
+        Map<String, String> headers = new TreeMap<>();
+        exchange.getRequestHeaders()
+                .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
+        return handler.answer(new Request(
                 exchange.getRequestMethod(),
-                exchange.getRequestURI().getPath(),
-                Objects.requireNonNullElse(headers.getFirst("User-Agent"), ""),
-                Objects.requireNonNullElse(headers.getFirst("Authorization"), ""),
-                new String(body, StandardCharsets.UTF_8));
-        synchronized (this) {
-            return handler.answer(request);
-        }
+                exchange.getRequestURI(),
+                headers,
+                new String(body, StandardCharsets.UTF_8)));
     }
 
     private void serve(HttpExchange exchange) throws IOException {
@@ -152,7 +216,8 @@ public final class HttpEndpoint implements AutoCloseable {
             if (response.status() == UNAUTHORIZED) { // RFC 9110, section 15.5.2
                 exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"embedded-cluster\"");
             }
-            if (response.json().isEmpty()) {
+            response.headers().forEach(exchange.getResponseHeaders()::set);
+            if (response.json().isEmpty() || exchange.getRequestMethod().equals("HEAD")) {
                 exchange.sendResponseHeaders(response.status(), NO_BODY);
                 return;
             }
