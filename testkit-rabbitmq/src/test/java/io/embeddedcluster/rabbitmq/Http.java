@@ -1,10 +1,10 @@
 package io.embeddedcluster.rabbitmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,7 +16,8 @@ import java.util.concurrent.CompletableFuture;
 /** A client of the management API. The password of each user is the user's name, and the user {@code -} sends no credentials. */
 record Http(String url, String user) {
 
-    private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     record Answer(int status, JsonElement json) {
 
@@ -30,12 +31,17 @@ record Http(String url, String user) {
     }
 
     CompletableFuture<Answer> begin(String method, String path, String body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/api/" + path)).timeout(Duration.ofMillis(Clients.LIMIT_MILLIS))
-                .header("Content-Type", "application/json").method(method, HttpRequest.BodyPublishers.ofString(body));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/api/" + path))
+                .timeout(Duration.ofMillis(Clients.LIMIT_MILLIS))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
         if (!user.equals("-")) {
-            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":" + user).getBytes(UTF_8)));
+            request.header(
+                    "Authorization",
+                    "Basic " + Base64.getEncoder().encodeToString((user + ":" + user).getBytes(UTF_8)));
         }
-        return CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).thenApply(response -> new Answer(response.statusCode(), JsonParser.parseString(response.body())));
+        return CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .thenApply(response -> new Answer(response.statusCode(), JsonParser.parseString(response.body())));
     }
 
     Answer send(String method, String path, String body) {

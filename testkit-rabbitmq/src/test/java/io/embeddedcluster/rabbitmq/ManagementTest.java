@@ -2,6 +2,7 @@ package io.embeddedcluster.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.gson.JsonObject;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Channel;
@@ -21,8 +22,11 @@ import com.rabbitmq.http.client.domain.PolicyInfo;
 import com.rabbitmq.http.client.domain.QueueInfo;
 import com.rabbitmq.http.client.domain.UserPermissions;
 import io.embeddedcluster.internal.engine.Polling;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +45,10 @@ class ManagementTest {
     @BeforeEach
     void start() throws Exception {
         rabbit = RabbitCluster.builder().nodes(3).queue("orders").start();
-        hop = new Client(new ClientParameters().url(rabbit.managementUrl() + "/api/").username("guest").password("guest"));
+        hop = new Client(new ClientParameters()
+                .url(rabbit.managementUrl() + "/api/")
+                .username("guest")
+                .password("guest"));
         http = new Http(rabbit.managementUrl());
     }
 
@@ -72,12 +79,19 @@ class ManagementTest {
         hop.declareQueue("shop", "audit", new QueueInfo(true, false, false, Map.of("x-queue-type", "quorum")));
         hop.bindQueue("shop", "audit", "events", "order.#", Map.of("note", 1));
 
-        assertThat(hop.publish("shop", "events", "order.paid", new OutboundMessage().payload("a coat"))).isTrue();
-        assertThat(hop.get("shop", "audit", 5, GetAckMode.NACK_REQUEUE_TRUE, GetEncoding.AUTO)).extracting(InboundMessage::getPayload).containsExactly("a coat");
-        assertThat(hop.getDefinitions().getQueues()).extracting(QueueInfo::getName).containsExactly("orders", "audit");
-        BindingInfo binding = hop.getQueueBindingsBetween("shop", "events", "audit").get(0);
+        assertThat(hop.publish("shop", "events", "order.paid", new OutboundMessage().payload("a coat")))
+                .isTrue();
+        assertThat(hop.get("shop", "audit", 5, GetAckMode.NACK_REQUEUE_TRUE, GetEncoding.AUTO))
+                .extracting(InboundMessage::getPayload)
+                .containsExactly("a coat");
+        assertThat(hop.getDefinitions().getQueues())
+                .extracting(QueueInfo::getName)
+                .containsExactly("orders", "audit");
+        BindingInfo binding =
+                hop.getQueueBindingsBetween("shop", "events", "audit").get(0);
         hop.unbindQueue("shop", "audit", "events", binding.getPropertiesKey());
-        assertThat(hop.publish("shop", "events", "order.paid", new OutboundMessage().payload("a hat"))).isFalse();
+        assertThat(hop.publish("shop", "events", "order.paid", new OutboundMessage().payload("a hat")))
+                .isFalse();
         rabbit.check();
         hop.deleteVhost("shop");
         assertThat(hop.getQueue("shop", "audit")).isNull();
@@ -95,12 +109,15 @@ class ManagementTest {
         Clients.next(Clients.consume(channel, "orders", false));
 
         QueueInfo queue = hop.getQueue("/", "orders");
-        assertThat(List.of(queue.getMessagesReady(), queue.getMessagesUnacknowledged(), queue.getConsumerCount())).containsExactly(2L, 1L, 1L);
+        assertThat(List.of(queue.getMessagesReady(), queue.getMessagesUnacknowledged(), queue.getConsumerCount()))
+                .containsExactly(2L, 1L, 1L);
         assertThat(queue.getNode()).isEqualTo(rabbit.leaderOf("orders").name() + "@localhost");
         assertThat(hop.getConsumers()).singleElement().matches(consumer -> consumer.getPrefetchCount() == 1);
         ConnectionInfo shown = hop.getConnections().get(0);
         assertThat(shown.getNode()).isEqualTo("rabbit-3@localhost");
-        assertThat(hop.getChannels(shown.getName())).singleElement().matches(each -> each.getMessagesUnacknowledged() == 1);
+        assertThat(hop.getChannels(shown.getName()))
+                .singleElement()
+                .matches(each -> each.getMessagesUnacknowledged() == 1);
 
         hop.closeConnection(shown.getName(), "by the test");
 
@@ -111,12 +128,15 @@ class ManagementTest {
     @Test
     void userWorksAtEachNodeAtOnceAndLosesItsConnectionsWhenDeleted() throws Exception {
         hop.createUser("shop", "shop".toCharArray(), List.of());
-        assertThatThrownBy(() -> connect(2, "shop", "/")).hasStackTraceContaining("access to vhost '/' refused for user 'shop'");
+        assertThatThrownBy(() -> connect(2, "shop", "/"))
+                .hasStackTraceContaining("access to vhost '/' refused for user 'shop'");
         hop.updatePermissions("/", "shop", new UserPermissions("^orders$", "", ""));
         Connection connection = connect(3, "shop", "/");
         assertThat(connection.createChannel().basicGet("orders", true)).isNull();
-        assertThatThrownBy(() -> connection.createChannel().queueDelete("orders")).hasStackTraceContaining("ACCESS_REFUSED");
-        assertThat(new Http(rabbit.managementUrl(), "shop").get("queues").status()).isEqualTo(401);
+        assertThatThrownBy(() -> connection.createChannel().queueDelete("orders"))
+                .hasStackTraceContaining("ACCESS_REFUSED");
+        assertThat(new Http(rabbit.managementUrl(), "shop").get("queues").status())
+                .isEqualTo(401);
 
         hop.deleteUser("shop");
 
@@ -132,7 +152,11 @@ class ManagementTest {
         hop.declarePolicy("/", "short", new PolicyInfo("^orders$", 0, "queues", Map.of("max-length", 1)));
         hop.setClusterName("renamed");
 
-        assertThat(Polling.await("the queue is short", LIMIT, () -> rabbit.messages("orders").equals(List.of("c")))).isTrue();
+        assertThat(Polling.await(
+                        "the queue is short",
+                        LIMIT,
+                        () -> rabbit.messages("orders").equals(List.of("c"))))
+                .isTrue();
         Http.Answer before = http.get("definitions");
         rabbit.nodes().forEach(node -> node.powerLoss());
         rabbit.nodes().forEach(node -> node.start());
@@ -157,7 +181,9 @@ class ManagementTest {
         JsonObject queue = http.get("queues/%2F/orders").object();
         assertThat(queue.get("state").getAsString()).isEqualTo("minority");
         assertThat(queue.keySet()).doesNotContain("messages", "leader");
-        assertThat(http.get("health/checks/quorum-queues-without-elected-leaders/all-vhosts/").status()).isEqualTo(503);
+        assertThat(http.get("health/checks/quorum-queues-without-elected-leaders/all-vhosts/")
+                        .status())
+                .isEqualTo(503);
     }
 
     @Test
@@ -177,14 +203,17 @@ class ManagementTest {
     void alarmOfOneNodeFailsTheCheckOfAllNodes() {
         rabbit.faults().on(rabbit.node(3)).diskAlarm();
 
-        assertThat(http.get("health/checks/alarms").json()).asString().contains("{\"node\":\"rabbit-3@localhost\",\"resource\":\"disk\"}");
+        assertThat(http.get("health/checks/alarms").json())
+                .asString()
+                .contains("{\"node\":\"rabbit-3@localhost\",\"resource\":\"disk\"}");
         assertThat(http.get("health/checks/local-alarms").status()).isEqualTo(200);
     }
 
     @Test
     void lackingPartIsRefusedByName() {
         Http.Answer shovel = http.send("PUT", "parameters/shovel/%2F/s", "{}");
-        Http.Answer stream = http.send("PUT", "queues/%2F/s", "{\"durable\": true, \"arguments\": {\"x-queue-type\": \"stream\"}}");
+        Http.Answer stream =
+                http.send("PUT", "queues/%2F/s", "{\"durable\": true, \"arguments\": {\"x-queue-type\": \"stream\"}}");
 
         assertThat(List.of(shovel.status(), stream.status())).containsExactly(501, 400);
         assertThat(shovel.json()).asString().contains("the testkit has no endpoint /api/parameters/shovel");
@@ -195,6 +224,8 @@ class ManagementTest {
     void takenPortIsNamedAtTheStart() {
         int taken = URI.create(rabbit.managementUrl()).getPort();
 
-        assertThatThrownBy(() -> RabbitCluster.builder().nodes(1).httpPort(taken).start().close()).hasMessageContaining("cannot open port " + taken);
+        assertThatThrownBy(() ->
+                        RabbitCluster.builder().nodes(1).httpPort(taken).start().close())
+                .hasMessageContaining("cannot open port " + taken);
     }
 }
