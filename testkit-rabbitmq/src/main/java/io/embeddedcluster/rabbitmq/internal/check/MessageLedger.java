@@ -134,19 +134,17 @@ public final class MessageLedger implements MessageWatcher {
     public synchronized void answered(long messageId, List<QueueDefinition> queues, Receipt receipt) {
         confirmedCount += receipt == Receipt.CONFIRMED ? 1 : 0;
         for (QueueDefinition queue : queues) {
-            book(queue)
-                    .ifPresent(book -> book.entries.computeIfPresent(messageId, (id, entry) -> {
-                        entry.isConfirmed = receipt == Receipt.CONFIRMED;
-                        return entry.isConfirmed || entry.isStored ? entry : null;
-                    }));
+            book(queue).ifPresent(book -> book.answered(messageId, receipt == Receipt.CONFIRMED));
             Key key = new Key(queue.id(), messageId);
-            Optional.ofNullable(unconfirmed.remove(key))
-                    .ifPresent(sent -> log.end(
-                            key,
-                            List.of(
-                                    receipt == Receipt.CONFIRMED
-                                            ? sent
-                                            : sent.with(sent.client(), QueueEvent.Answer.LOST))));
+            QueueEvent sent = unconfirmed.isEmpty() ? null : unconfirmed.remove(key);
+            if (sent != null) {
+                log.end(
+                        key,
+                        List.of(
+                                receipt == Receipt.CONFIRMED
+                                        ? sent
+                                        : sent.with(sent.client(), QueueEvent.Answer.LOST)));
+            }
         }
     }
 

@@ -52,6 +52,16 @@ final class QueueBook {
         return "message " + RecordText.quoted(RecordText.of(message.content().body()));
     }
 
+    /** Forgets a message that has got no confirm, unless the queue has it. */
+    void answered(long messageId, boolean isConfirmed) {
+        Entry entry = entries.get(messageId);
+        if (entry != null && (isConfirmed || entry.isStored)) {
+            entry.isConfirmed = isConfirmed;
+        } else {
+            entries.remove(messageId);
+        }
+    }
+
     /** Takes a message out, and returns false if another member has reported this before. */
     boolean remove(long messageId, long nextDeliveryId) {
         if (entries.remove(messageId) == null) {

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.command.Json;
 import io.embeddedcluster.internal.command.NodeNames;
 import io.embeddedcluster.internal.command.RequestChoices;
 import io.embeddedcluster.internal.command.RequestFaultCommands;
+import io.embeddedcluster.rabbitmq.QueueView;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitNodeFaults;
 import io.embeddedcluster.rabbitmq.RabbitRequest;
@@ -39,6 +40,7 @@ final class RabbitCommands {
         commands.ask("queue <queue>", 1, words -> Json.of(rabbit.queue(words.get(0))));
         commands.ask("messages <queue>", 1, words -> Json.of(rabbit.messages(words.get(0))));
         commands.ask("http <node>", 1, words -> rabbit.managementUrl(node(words.get(0))));
+        commands.askWithMore("await recovered | empty <queue>", 1, this::await);
         new RequestFaultCommands(this::requests).addTo(commands);
         commands.askWithMore(
                 "nack <node> [<choice>...]",
@@ -54,6 +56,21 @@ final class RabbitCommands {
                 "disk-alarm <node>",
                 1,
                 words -> faults(words.get(0)).diskAlarm().description());
+    }
+
+    private String await(List<String> words) {
+        CommandTable conditions = new CommandTable("condition");
+        conditions.order("recovered", 0, none -> rabbit.await().isRecovered());
+        conditions.order(
+                "empty <queue>",
+                1,
+                name -> rabbit.await()
+                        .until("queue " + name.get(0) + " is empty", () -> isEmpty(rabbit.queue(name.get(0)))));
+        return conditions.run(String.join(" ", words));
+    }
+
+    private static boolean isEmpty(QueueView queue) {
+        return queue.readyCount() + queue.unacknowledgedCount() == 0;
     }
 
     private RabbitRequestFaults requests(String node, String request, List<String> choices) {

@@ -101,7 +101,8 @@ public final class RabbitOptions implements LaunchedSystem {
     }
 
     private static List<String> lines(RabbitCluster rabbit) {
-        List<String> lines = new ArrayList<>(List.of("rabbitmq.nodes=" + rabbit.addresses()));
+        List<String> lines = new ArrayList<>(
+                List.of("rabbitmq.nodes=" + rabbit.addresses(), "rabbitmq.http=" + rabbit.managementUrl()));
         rabbit.trustedCertificate()
                 .ifPresent(certificate ->
                         lines.add("rabbitmq.tls.ca=" + certificate.pemPath().replace(File.separatorChar, '/')));

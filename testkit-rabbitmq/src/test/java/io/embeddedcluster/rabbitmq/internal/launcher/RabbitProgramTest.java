@@ -63,7 +63,7 @@ class RabbitProgramTest {
         start("--nodes 3 --history --queue orders --queue mails,x-queue-type=classic,x-max-length=9");
         String nodes = read();
         assertThat(nodes).matches("rabbitmq\\.nodes=(127\\.0\\.0\\.1:\\d+,?){3}");
-        // HTTP
+        assertThat(read()).startsWith("rabbitmq.http=http://127.0.0.1:");
         assertThat(read()).startsWith("toxiproxy.url=");
         assertThat(read()).startsWith("seed=");
         assertThat(read()).isEqualTo("ready");
@@ -84,6 +84,10 @@ class RabbitProgramTest {
         assertThat(ask("queue mails"))
                 .isEqualTo(
                         "ok {\"readyCount\":0,\"unacknowledgedCount\":0,\"consumerCount\":0,\"leader\":\"rabbit-2\",\"members\":[\"rabbit-2\"]}");
+        assertThat(ask("start rabbit-1")).startsWith("ok");
+        assertThat(ask("await recovered")).isEqualTo("ok");
+        assertThat(ask("await empty mails")).isEqualTo("ok");
+        assertThat(ask("http rabbit-3")).startsWith("ok http://127.0.0.1:");
         assertThat(ask("memory-alarm rabbit-2")).isEqualTo("ok memory alarm of rabbit-2");
         assertThat(ask("reset-request rabbit-2 queue-declare once")).startsWith("ok ");
         assertThat(ask("reset-request rabbit-2 fetch"))
