@@ -25,6 +25,7 @@ class OrdersSurviveNodeLossTest {
         shop.waitForConfirmsOrDie(10_000);
 
         rabbit.leaderOf("orders").kill();
+        rabbit.await().until("a new leader", () -> rabbit.leaderOf("orders").isRunning());
 
         Channel shipper = factory.newConnection().createChannel();
         assertEquals("a coat", new String(shipper.basicGet("orders", true).getBody(), UTF_8));
