@@ -25,6 +25,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.Test;
 class ManagementTest {
 
     private static final Duration LIMIT = Duration.ofMillis(Clients.LIMIT_MILLIS);
+
+    private static final int SNAPSHOT_CHANGE_COUNT = 9_000;
 
     private RabbitCluster rabbit;
     private Client hop;
@@ -163,6 +166,30 @@ class ManagementTest {
         rabbit.check();
         connect(1, "guest", "/").close();
         assertThat(http.get("definitions")).isEqualTo(before);
+    }
+
+    @Test
+    void nodeThatHasMissedManyChangesGetsThemAsASnapshot() throws Exception {
+        rabbit.node(3).kill();
+        hop.setClusterName("renamed");
+        http.send("PUT", "operator-policies/%2F/cap", "{\"pattern\": \"\", \"definition\": {\"max-length\": 1}}");
+        http.send(
+                "PUT",
+                "topic-permissions/%2F/guest",
+                "{\"exchange\": \"x\", \"write\": \"^{username}\", \"read\": \"\"}");
+        assertThat(http.send(
+                                "POST",
+                                "users/bulk-delete",
+                                "{\"users\": " + Collections.nCopies(SNAPSHOT_CHANGE_COUNT, "\"none\"") + "}")
+                        .status())
+                .isEqualTo(204);
+
+        rabbit.node(3).start();
+        connect(3, "guest", "/").close();
+
+        assertThat(rabbit.journal().toString()).contains("raft-snapshot-installed");
+        assertThat(new Http(rabbit.managementUrl(rabbit.node(3))).get("definitions"))
+                .isEqualTo(http.get("definitions"));
     }
 
     @Test

@@ -85,11 +85,7 @@ final class AccountEndpoints {
 
     private static JsonObject virtualHost(Call call, Reports reports, VirtualHost host) {
         JsonObject states = new JsonObject();
-        call.node
-                .peers()
-                .all()
-                .forEach(node -> states.addProperty(
-                        Ids.erlangName(node), reports.runningNodes().contains(node) ? "running" : "nodedown"));
+        reports.runningNodes().forEach(node -> states.addProperty(Ids.erlangName(node), "running"));
         JsonObject entry = Export.virtualHost(host, call.node.config());
         return Json.add(
                 reports.addTotals(entry, host.queues()),

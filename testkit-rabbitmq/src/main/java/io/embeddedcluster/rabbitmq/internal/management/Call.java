@@ -59,8 +59,8 @@ final class Call {
                         () -> end(ApiResponse.error(
                                 ApiResponse.INTERNAL_ERROR,
                                 "timeout",
-                                "no majority has answered within " + PATIENCE.toSeconds()
-                                        + " seconds; the request can still take effect")));
+                                "the request has not ended within " + PATIENCE.toSeconds()
+                                        + " seconds, perhaps for lack of a majority; it can still take effect")));
     }
 
     /** Runs a step, unless the call has ended. */

@@ -5,7 +5,6 @@ import static io.embeddedcluster.rabbitmq.internal.management.Caller.Right.MEMBE
 
 import com.google.gson.JsonObject;
 import io.embeddedcluster.rabbitmq.internal.definitions.Json;
-import io.embeddedcluster.rabbitmq.internal.topology.VirtualHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +23,8 @@ final class ClientEndpoints {
                 MEMBER,
                 call -> call.withReports(reports -> call.list(visible(call, connections(call, reports)))),
                 "connections",
-                "vhosts/:vhost/connections",
-                OF_USER);
+                "vhosts/:vhost/connections");
+        routes.add("GET", MANAGEMENT, call -> call.withReports(reports -> call.list(ofUser(call, reports))), OF_USER);
         routes.add(
                 "GET",
                 MANAGEMENT,
@@ -37,10 +36,7 @@ final class ClientEndpoints {
                 call -> call.withReports(reports -> close(call, List.of(named(call, reports.connections())))),
                 "connections/:name");
         routes.add(
-                "DELETE",
-                MANAGEMENT,
-                call -> call.withReports(reports -> close(call, visible(call, reports.connections()))),
-                OF_USER);
+                "DELETE", MANAGEMENT, call -> call.withReports(reports -> close(call, ofUser(call, reports))), OF_USER);
         routes.add(
                 "GET",
                 MANAGEMENT,
@@ -56,12 +52,7 @@ final class ClientEndpoints {
         routes.add(
                 "GET",
                 MANAGEMENT,
-                call -> call.withReports(reports -> call.list(consumers(
-                                reports,
-                                call.hosts().stream()
-                                        .filter(host -> call.caller().administers()
-                                                || call.caller().hasPermission(host)))
-                        .toList())),
+                call -> call.withReports(reports -> call.list(consumers(call, reports))),
                 "consumers",
                 "consumers/:vhost");
     }
@@ -72,8 +63,34 @@ final class ClientEndpoints {
                         Json.add(connection, "ssl", call.request.listeners().hasTls()));
     }
 
-    private static Stream<JsonObject> consumers(Reports reports, Stream<VirtualHost> hosts) {
-        return hosts.flatMap(host -> host.queues().stream()).flatMap(queue -> reports.consumers(queue).stream());
+    /** RabbitMQ shows only four fields here. */
+    private static List<JsonObject> ofUser(Call call, Reports reports) {
+        requireOwn(
+                call, Json.object("user", call.segment("user")), call.caller().monitors());
+        return reports.connections()
+                .filter(each -> call.selects("user", each.get("user")))
+                .map(each -> Json.object(
+                        "name",
+                        each.get("name"),
+                        "vhost",
+                        each.get("vhost"),
+                        "user",
+                        each.get("user"),
+                        "node",
+                        each.get("node")))
+                .toList();
+    }
+
+    /** RabbitMQ shows this list only to a user who monitors. */
+    private static List<JsonObject> consumers(Call call, Reports reports) {
+        return allConsumers(call, reports)
+                .filter(each -> call.caller().monitors()
+                        && call.selects("vhost", each.getAsJsonObject("queue").get("vhost")))
+                .toList();
+    }
+
+    private static Stream<JsonObject> allConsumers(Call call, Reports reports) {
+        return call.topology().queues().stream().flatMap(queue -> reports.consumers(queue).stream());
     }
 
     /** {@return the connections or channels that match the path, as far as the caller may see them} */
@@ -81,7 +98,6 @@ final class ClientEndpoints {
         Optional<String> virtualHost =
                 call.variable("vhost").map(name -> call.host().name());
         return all.filter(each -> (call.caller().monitors() || isOwn(call, each))
-                        && call.selects("user", each.get("user"))
                         && virtualHost
                                 .map(each.get("vhost").getAsString()::equals)
                                 .orElse(true))
@@ -130,7 +146,7 @@ final class ClientEndpoints {
         call.show(Json.add(
                 channel,
                 "consumer_details",
-                consumers(reports, call.topology().virtualHosts().stream())
+                allConsumers(call, reports)
                         .filter(consumer -> consumer.getAsJsonObject("channel_details")
                                 .get("name")
                                 .equals(channel.get("name")))

@@ -62,6 +62,15 @@ final class ClusterEndpoints {
         List<VirtualHost> hosts = call.caller().visibleHosts(call.topology());
         List<QueueDefinition> queues =
                 hosts.stream().flatMap(host -> host.queues().stream()).toList();
+        JsonObject totals = Json.object(
+                "queues",
+                queues.size(),
+                "exchanges",
+                hosts.stream().mapToInt(host -> host.exchanges().size()).sum(),
+                "connections",
+                ClientEndpoints.visible(call, reports.connections()).size(),
+                "channels",
+                ClientEndpoints.visible(call, reports.channels()).size());
         JsonObject overview = Json.object(
                 "management_version",
                 RabbitConfig.VERSION,
@@ -84,32 +93,17 @@ final class ClusterEndpoints {
                 "queue_totals",
                 reports.addTotals(new JsonObject(), queues),
                 "object_totals",
-                Json.object(
-                        "queues", queues.size(),
-                        "exchanges",
-                                hosts.stream()
-                                        .mapToInt(host -> host.exchanges().size())
-                                        .sum(),
-                        "connections",
-                                ClientEndpoints.visible(call, reports.connections())
-                                        .size(),
-                        "channels",
-                                ClientEndpoints.visible(call, reports.channels())
-                                        .size(),
-                        "consumers",
-                                queues.stream()
-                                        .mapToInt(queue ->
-                                                reports.consumers(queue).size())
-                                        .sum()));
-        call.show(
-                call.caller().monitors()
-                        ? Json.add(
-                                overview,
-                                "node",
-                                Ids.erlangName(call.node.self()),
-                                "listeners",
-                                listeners(call, reports))
-                        : overview);
+                totals);
+        if (call.caller().monitors()) {
+            Json.add(
+                    totals,
+                    "consumers",
+                    queues.stream()
+                            .mapToInt(queue -> reports.consumers(queue).size())
+                            .sum());
+            Json.add(overview, "node", Ids.erlangName(call.node.self()), "listeners", listeners(call, reports));
+        }
+        call.show(overview);
     }
 
     /** The HTTP port of another node may not be open yet. */

@@ -173,6 +173,6 @@ final class HealthEndpoints {
                 "virtual_host",
                 queue.name().virtualHost(),
                 "type",
-                queue.kind().word());
+                queue.kind().module());
     }
 }

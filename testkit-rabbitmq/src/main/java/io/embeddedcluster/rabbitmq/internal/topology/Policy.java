@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /**
  * Settings for all queues or exchanges whose names match a pattern.
  *
- * @param isOfOperator whether this is an operator policy, which limits what arguments and policies can set
+ * @param isOfOperator whether this is an operator policy, whose limits count above those of arguments and policies
  * @param applyTo {@code all}, {@code exchanges}, {@code queues}, {@code classic_queues} or {@code quorum_queues}
  * @param definition named as the arguments of a queue, but without {@code x-}
  * @spec https://www.rabbitmq.com/docs/policies Policies
