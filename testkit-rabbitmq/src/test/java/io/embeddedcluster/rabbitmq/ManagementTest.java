@@ -39,7 +39,7 @@ class ManagementTest {
 
     private static final Duration LIMIT = Duration.ofMillis(Clients.LIMIT_MILLIS);
 
-    private static final int SNAPSHOT_CHANGE_COUNT = 9_000;
+    private static final int THOUSANDS_FOR_A_SNAPSHOT = 12;
 
     private RabbitCluster rabbit;
     private Client hop;
@@ -177,17 +177,16 @@ class ManagementTest {
                 "PUT",
                 "topic-permissions/%2F/guest",
                 "{\"exchange\": \"x\", \"write\": \"^{username}\", \"read\": \"\"}");
-        assertThat(http.send(
-                                "POST",
-                                "users/bulk-delete",
-                                "{\"users\": " + Collections.nCopies(SNAPSHOT_CHANGE_COUNT, "\"none\"") + "}")
-                        .status())
-                .isEqualTo(204);
+        String users = "{\"users\": " + Collections.nCopies(1_000, "\"none\"") + "}";
+        for (int i = 0; i < THOUSANDS_FOR_A_SNAPSHOT; i++) {
+            assertThat(http.send("POST", "users/bulk-delete", users).status()).isEqualTo(204);
+        }
 
         rabbit.node(3).start();
         connect(3, "guest", "/").close();
 
-        assertThat(rabbit.journal().toString()).contains("raft-snapshot-installed");
+        assertThat(rabbit.journal().entries())
+                .anyMatch(entry -> entry.toString().contains("raft-snapshot-installed"));
         assertThat(new Http(rabbit.managementUrl(rabbit.node(3))).get("definitions"))
                 .isEqualTo(http.get("definitions"));
     }
