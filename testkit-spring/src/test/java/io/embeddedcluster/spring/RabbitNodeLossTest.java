@@ -53,6 +53,7 @@ class RabbitNodeLossTest {
                 public Object postProcessAfterInitialization(Object bean, String name) {
                     if (bean instanceof AbstractRabbitListenerContainerFactory<?> any) {
                         any.setRecoveryInterval(100L);
+                        any.setFailedDeclarationRetryInterval(100L);
                     }
                     if (bean instanceof DirectRabbitListenerContainerFactory direct) {
                         direct.setMonitorInterval(100);
