@@ -183,7 +183,7 @@ public final class ClientConnection implements StreamHandler {
         } catch (MalformedFieldException e) {
             fail(
                     ReplyCode.FRAME_ERROR.because(
-                            "cannot decode " + Text.erlang(frame.payload().position(Integer.BYTES))),
+                            "cannot decode " + Text.numbers(frame.payload().position(Integer.BYTES))),
                     code);
         } catch (AmqpException error) {
             fail(error, frame.channel() == 0 ? code : 0);

@@ -259,12 +259,16 @@ public final class QueueState {
         }
     }
 
+    private void dropTransfers() {
+        List.copyOf(transfers.keySet()).forEach(this::transferred);
+    }
+
+    /** The dead letters that the queue keeps stay. */
     int purge() {
-        int count = ready.count() + transfers.size();
+        int count = ready.count();
         while (ready.count() > 0) {
             remove(ready.take(), Removal.PURGED);
         }
-        List.copyOf(transfers.keySet()).forEach(this::transferred);
         return count;
     }
 
@@ -276,6 +280,7 @@ public final class QueueState {
             return Notice.Result.of(call.callId(), Notice.Status.IN_USE);
         }
         isDeleted = true;
+        dropTransfers();
         return new Notice.Result(call.callId(), Notice.Status.OK, purge(), 0, Optional.empty());
     }
 
@@ -324,7 +329,7 @@ public final class QueueState {
         settings = QueueSettings.of(definition.kind(), arguments);
         lastUsedMillis = nowMillis;
         if (!settings.isAtLeastOnce()) {
-            List.copyOf(transfers.keySet()).forEach(this::transferred);
+            dropTransfers();
         }
     }
 

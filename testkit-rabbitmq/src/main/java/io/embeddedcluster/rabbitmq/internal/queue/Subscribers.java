@@ -31,6 +31,9 @@ final class Subscribers {
 
     private long activeId;
 
+    /** Whether a consumer of higher priority has come to a quorum queue. The active consumer then only settles its messages. */
+    private boolean isYielding;
+
     Subscribers(QueueDefinition queue) {
         this.queue = queue;
         this.hasSingleActive = queue.arguments().isTrue("x-single-active-consumer");
@@ -121,7 +124,7 @@ final class Subscribers {
     Subscriber next(Predicate<Subscriber> isReachable, Predicate<Subscriber> takes) {
         if (hasSingleActive) {
             return get(activeId)
-                    .filter(active -> !mustYield(active, isReachable) && takes.test(active))
+                    .filter(active -> !isYielding && takes.test(active))
                     .orElse(null);
         }
         for (Subscriber each : line) {
@@ -136,34 +139,34 @@ final class Subscribers {
 
     /** Chooses the single active consumer. Of equal priorities, a quorum queue prefers the highest prefetch count. */
     void activate(Predicate<Subscriber> isReachable) {
-        if (hasSingleActive
-                && get(activeId)
+        if (!hasSingleActive) {
+            return;
+        }
+        Subscriber active = get(activeId).filter(isReachable).orElse(null);
+        isYielding |= active != null
+                && queue.isQuorum()
+                && line.stream()
                         .filter(isReachable)
-                        .filter(active -> active.heldCount > 0 || !mustYield(active, isReachable))
-                        .isEmpty()) {
+                        .anyMatch(other -> other.subscription.priority() > active.subscription.priority());
+        if (active == null || (isYielding && active.heldCount == 0)) {
+            isYielding = false;
             activeId = line.stream()
                     .filter(isReachable)
-                    .min(Comparator.<Subscriber>comparingLong(each -> ~each.subscription.priority())
+                    .min(Comparator.<Subscriber>comparingLong(each -> each.subscription.priority())
+                            .reversed()
                             .thenComparingInt(each -> queue.isQuorum() ? -credit(each) : 0))
                     .map(first -> first.subscription.id())
                     .orElse(0L);
         }
     }
 
-    /** In a quorum queue, a consumer of higher priority takes over when the active consumer has settled all its messages. */
-    private boolean mustYield(Subscriber active, Predicate<Subscriber> isReachable) {
-        return queue.isQuorum()
-                && line.stream()
-                        .anyMatch(other -> other.subscription.priority() > active.subscription.priority()
-                                && isReachable.test(other));
-    }
-
     void write(FieldWriter out) {
-        out.list(line, Subscriber::write).int64(activeId);
+        out.list(line, Subscriber::write).int64(activeId).flag(isYielding);
     }
 
     void read(FieldReader in) {
         line.addAll(in.list(Subscriber::read));
         activeId = in.int64();
+        isYielding = in.flag();
     }
 }

@@ -56,6 +56,11 @@ public final class Text {
         if (!text.isEmpty() && text.chars().allMatch(each -> each >= ' ' && each <= '~')) {
             return "<<\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\">>";
         }
+        return numbers(bytes);
+    }
+
+    /** {@return bytes as Erlang prints them if it does not look for text} */
+    public static String numbers(ByteBuffer bytes) {
         StringJoiner numbers = new StringJoiner(",", "<<", ">>");
         for (int i = bytes.position(); i < bytes.limit() && numbers.length() < AmqpException.MOST_TEXT_BYTES; i++) {
             numbers.add(Integer.toString(Byte.toUnsignedInt(bytes.get(i))));
