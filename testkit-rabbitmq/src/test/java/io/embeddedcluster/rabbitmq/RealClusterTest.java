@@ -21,7 +21,6 @@ import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +41,8 @@ import org.junit.jupiter.api.Test;
             @RabbitQueue(name = "split"),
             @RabbitQueue(name = "paused"),
             @RabbitQueue(name = "crashed"),
-            @RabbitQueue(name = "local", type = QueueType.CLASSIC)
+            @RabbitQueue(name = "local", type = QueueType.CLASSIC),
+            @RabbitQueue(name = "wiped", type = QueueType.CLASSIC)
         })
 class RealClusterTest {
 
@@ -86,6 +86,7 @@ class RealClusterTest {
         leader.kill();
         assertThat(confirmed(channel, "killed", "after")).isTrue();
         assertThat(rabbit.leaderOf("killed")).isNotEqualTo(leader);
+        assertThat(rabbit.check().summary()).contains("queue killed was counted, with 2 confirmed messages");
         leader.start();
         awaitRecovery();
         assertThat(rabbit.queue("killed").members()).isEqualTo(rabbit.nodes());
@@ -144,7 +145,7 @@ class RealClusterTest {
     }
 
     @Test
-    void classicQueueKeepsItsMessageThroughAShutdownButNotThroughAWipe() throws Exception {
+    void classicQueueKeepsItsMessageThroughAShutdown() throws Exception {
         ClusterNode home = rabbit.leaderOf("local");
         Channel channel = at(home);
         assertThat(confirmed(channel, "local", "a coat")).isTrue();
@@ -154,11 +155,23 @@ class RealClusterTest {
         home.start();
         awaitRecovery();
         assertThat(rabbit.queue("local").readyCount()).isOne();
+    }
+
+    @Test
+    void checkFindsTheMessageThatAWipeHasDestroyed() throws Exception {
+        ClusterNode home = rabbit.leaderOf("wiped");
+        Channel channel = at(home);
+        assertThat(confirmed(channel, "wiped", "taken", "lost")).isTrue();
+        channel.basicGet("wiped", true);
+        assertThat(rabbit.check().summary()).contains("queue wiped was counted, with 2 confirmed messages");
         home.kill();
         home.wipe();
         home.start();
         awaitRecovery();
-        assertThat(at(home).queueDeclare("local", true, false, false, Map.of()).getMessageCount())
-                .isZero();
+        assertThatThrownBy(rabbit::check)
+                .hasMessageContaining("lost-message: queue wiped has confirmed 2 messages")
+                .hasMessageContaining("at least 1 of them");
+        at(home).queuePurge("wiped");
+        assertThat(rabbit.check().summary()).contains("queue wiped was not checked, because a client has purged it");
     }
 }

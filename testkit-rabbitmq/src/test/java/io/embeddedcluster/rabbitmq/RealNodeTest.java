@@ -200,7 +200,7 @@ class RealNodeTest {
     @Test
     void engineRefusesWhatARealNodeCannotDo(RabbitCluster rabbit) {
         List<Runnable> calls = List.of(
-                rabbit::check,
+                rabbit::history,
                 rabbit.node(1)::powerLoss,
                 () -> rabbit.messages("orders"),
                 () -> rabbit.faults().plant(RabbitBug.DROPS_MESSAGES_OF_CLOSED_CHANNELS));

@@ -7,17 +7,23 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
-/** Knows the queue of each consumer and of each unacknowledged delivery of one channel, because the frames name only tags. */
+/** Knows the queue of each consumer and of each unacknowledged delivery of one channel, because the frames name only tags. It tells the accounts of these queues which messages may leave them. */
 final class DeliveryQueues {
 
     private record Source(String queue, boolean isNoAck) {}
 
+    private final Function<String, Optional<QueueAccount>> accounts;
     private final Map<String, Source> consumers = new TreeMap<>();
     private final NavigableMap<Long, String> unacknowledged = new TreeMap<>();
     private final List<ClientMethod.Settle> uncommitted = new ArrayList<>();
     private String lastDeclared = "";
     private boolean isTransactional;
+
+    DeliveryQueues(Function<String, Optional<QueueAccount>> accounts) {
+        this.accounts = accounts;
+    }
 
     boolean isTransactional() {
         return isTransactional;
@@ -36,7 +42,19 @@ final class DeliveryQueues {
                     commit();
                 }
             }
-            case CONSUME -> consumes(((ClientMethod.Consume) method).tag(), (ClientMethod.Consume) method);
+            case CONSUME -> {
+                ClientMethod.Consume consume = (ClientMethod.Consume) method;
+                consumes(consume.tag(), consume);
+                account(consume.queue()).ifPresent(account -> account.consumerStarts(consume.isNoAck()));
+            }
+            case GET -> account(((ClientMethod.Get) method).queue()).ifPresent(account -> account.delivered(1));
+            case QUEUE_DECLARE -> declared(((ClientMethod.DeclareQueue) method).queue());
+            case QUEUE_PURGE ->
+                account(((ClientMethod.PurgeQueue) method).queue())
+                        .ifPresent(account -> account.doubt("a client has purged it"));
+            case QUEUE_DELETE ->
+                account(((ClientMethod.DeleteQueue) method).queue())
+                        .ifPresent(account -> account.doubt("a client has deleted it"));
             case RECOVER, RECOVER_ASYNC -> unacknowledged.clear();
             case TX_SELECT -> isTransactional = true;
             case TX_COMMIT -> commit();
@@ -63,7 +81,7 @@ final class DeliveryQueues {
     }
 
     void consumes(String tag, ClientMethod.Consume consume) {
-        consumers.put(tag, source(consume.queue(), consume.isNoAck()));
+        consumers.put(tag, new Source(meant(consume.queue()), consume.isNoAck()));
     }
 
     void cancelled(String tag) {
@@ -71,19 +89,28 @@ final class DeliveryQueues {
     }
 
     void got(long tag, ClientMethod.Get get) {
-        remember(tag, source(get.queue(), get.isNoAck()));
+        remember(tag, new Source(meant(get.queue()), get.isNoAck()));
+    }
+
+    void gotNothing(ClientMethod.Get get) {
+        account(get.queue()).ifPresent(account -> account.delivered(-1));
     }
 
     /** {@return the queue of this delivery} */
     String delivered(String consumerTag, long tag) {
         Source source = consumers.getOrDefault(consumerTag, new Source("", true));
         remember(tag, source);
+        accounts.apply(source.queue()).ifPresent(account -> account.delivered(1));
         return source.queue();
     }
 
+    private Optional<QueueAccount> account(String queue) {
+        return accounts.apply(meant(queue));
+    }
+
     /** An empty name means the queue that the channel has declared last. */
-    private Source source(String queue, boolean isNoAck) {
-        return new Source(queue.isEmpty() ? lastDeclared : queue, isNoAck);
+    private String meant(String queue) {
+        return queue.isEmpty() ? lastDeclared : queue;
     }
 
     private void remember(long tag, Source source) {

@@ -41,6 +41,10 @@ final class FrameCutter {
         frameMaxBytes = Math.min(sizeBytes, MOST_FRAME_BYTES);
     }
 
+    boolean cuts() {
+        return cuts;
+    }
+
     /** Lets all further bytes pass as they come, also the beginning of a frame. */
     void stopCutting() {
         cuts = false;

@@ -17,10 +17,13 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Asks the script {@code agent.erl} in one real node, past all faults. A node that is down, paused or booting does not answer.
@@ -67,6 +70,23 @@ record NodeAgent(NodeSlot<RealNode> slot, int port) {
                 .toList();
         return new QueueFacts(
                 numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3), numbers.subList(4, numbers.size()));
+    }
+
+    /** {@return the durable queues without arguments and policies, and for each whether it is a quorum queue} */
+    Map<Resource, Boolean> plainQueues() {
+        return ask("plain", CHANGE_LIMIT, out -> {})
+                .filter(answer -> answer.startsWith(OK))
+                .orElseThrow(() -> new EngineException(slot.name() + " does not list its queues"))
+                .lines()
+                .skip(1)
+                .map(line -> line.split(" ", -1))
+                .collect(Collectors.toMap(
+                        words -> Resource.queue(decoded(words[0]), decoded(words[1])),
+                        words -> Boolean.valueOf(words[2])));
+    }
+
+    private static String decoded(String base64) {
+        return Text.of(Base64.getDecoder().decode(base64));
     }
 
     /** {@return whether this node leads a queue} */

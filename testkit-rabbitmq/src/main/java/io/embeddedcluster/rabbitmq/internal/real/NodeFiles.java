@@ -95,6 +95,7 @@ record NodeFiles(ChildProcesses children, NodePorts ports) {
         command.addAll(List.of(
                 "PATH=" + program.searchPath(),
                 "HOME=" + children.folder(),
+                "TERM=dumb", // no colours in the output
                 "ERL_AFLAGS=" + ERLANG_FLAGS,
                 "ERL_CRASH_DUMP_SECONDS=0",
                 "ERL_EPMD_PORT=" + ports.mapper(),

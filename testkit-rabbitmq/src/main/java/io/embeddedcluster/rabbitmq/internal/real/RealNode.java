@@ -13,11 +13,13 @@ final class RealNode extends ProcessNode {
 
     private final Host host;
     private final NodePorts own;
+    private final QueueAccounts accounts;
 
-    RealNode(Host host, ProcessNodes processes, NodePorts own) {
+    RealNode(Host host, ProcessNodes processes, NodePorts own, QueueAccounts accounts) {
         super(host, processes.process(own.name()), own.agent(), reason -> processes.died(own.name(), reason));
         this.host = host;
         this.own = own;
+        this.accounts = accounts;
     }
 
     /** The boot of a node needs a majority of the cluster. */
@@ -46,7 +48,7 @@ final class RealNode extends ProcessNode {
     @Override
     protected StreamHandler acceptClient(Stream stream) {
         if (isReady()) {
-            return new RelayedConnection(host, stream, toProcess(own.amqp()));
+            return new RelayedConnection(host, stream, toProcess(own.amqp()), accounts);
         }
         stream.reset();
         return new Refused();

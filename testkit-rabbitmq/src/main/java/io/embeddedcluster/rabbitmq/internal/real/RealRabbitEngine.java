@@ -40,11 +40,14 @@ import java.util.stream.IntStream;
  */
 public final class RealRabbitEngine extends RabbitEngine {
 
-    /** After a split, a real node waits for its {@code net_ticktime} before it elects a leader. */
+    /** How long a question waits for the election of a leader. */
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(30);
+
+    private static final String MANAGED = "the management API can remove messages";
 
     private final ProcessNodes processes;
     private final ClusterPlan plan;
+    private final QueueAccounts accounts = new QueueAccounts();
     private final List<NodeFiles> files = new CopyOnWriteArrayList<>();
     private final List<NodeAgent> agents = new CopyOnWriteArrayList<>();
 
@@ -89,6 +92,10 @@ public final class RealRabbitEngine extends RabbitEngine {
                 .forEach(index -> agents.get(index % agents.size())
                         .declare(config(), plan.queues().get(index)));
         processes.live().await("all nodes know the leaders of the queues", this::hasRecovered);
+        agents.get(0).plainQueues().forEach(accounts::open);
+        if (plan.httpPort(1) != 0) {
+            accounts.doubtAll(MANAGED);
+        }
         processes.live().markUp();
     }
 
@@ -109,7 +116,8 @@ public final class RealRabbitEngine extends RabbitEngine {
         own.write(plan);
         files.add(own);
         processes.define(name, own.command(program), Process::destroy);
-        agents.add(new NodeAgent(processes.add(addNode(host -> new RealNode(host, processes, ports))), ports.agent()));
+        agents.add(new NodeAgent(
+                processes.add(addNode(host -> new RealNode(host, processes, ports, accounts))), ports.agent()));
     }
 
     private int portForProcess(NodeName owner) {
@@ -141,7 +149,8 @@ public final class RealRabbitEngine extends RabbitEngine {
                 NodeCapability.WIPE,
                 NodeCapability.LINK_FAULTS,
                 NodeCapability.REQUEST_FAULTS,
-                NodeCapability.CERTIFICATE_FAULTS));
+                NodeCapability.CERTIFICATE_FAULTS,
+                NodeCapability.CHECK));
         if (PauseSignals.areAvailable()) {
             capabilities.add(NodeCapability.PAUSE);
         }
@@ -185,6 +194,7 @@ public final class RealRabbitEngine extends RabbitEngine {
 
     @Override
     public InetSocketAddress management(int number) {
+        accounts.doubtAll(MANAGED);
         return new InetSocketAddress(
                 agents.get(number - 1).slot().address().getAddress(),
                 files.get(number - 1).ports().http());
@@ -222,10 +232,9 @@ public final class RealRabbitEngine extends RabbitEngine {
         return counts.size() == 1 && counts.get(0).isPresent();
     }
 
-    /** The frames of the clients do not show what a limit, a policy or the management API has removed, so they cannot prove a loss. */
     @Override
     public CheckResult check() {
-        throw unsupported("a check");
+        return accounts.check(this::queue);
     }
 
     @Override

@@ -7,11 +7,13 @@ import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
 import io.embeddedcluster.rabbitmq.internal.wire.Frame;
+import io.embeddedcluster.rabbitmq.internal.wire.MessageProperties;
 import io.embeddedcluster.rabbitmq.internal.wire.MethodId;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +37,19 @@ final class RelayedChannel {
     /** @param isProbe whether the real node answers the relay's {@code channel.flow} instead of the method */
     private record Question(ClientMethod method, @Nullable EdgeRequest seen, boolean isProbe) {}
 
-    private record Publication(ClientMethod method, MessageFrames message, EdgeRequest seen, Twist twist) {}
+    private record Publication(
+            ClientMethod.Publish method,
+            MessageFrames message,
+            @Nullable EdgeRequest seen,
+            Twist twist) {}
 
     private final RelayedConnection connection;
     private final int number;
     private final Deque<Question> questions = new ArrayDeque<>();
-    private final DeliveryQueues deliveries = new DeliveryQueues();
+    private final DeliveryQueues deliveries;
     private @Nullable RelayedConfirms confirms;
 
-    /** The incomplete message of the client, if the edge has seen it. */
+    /** The incomplete message of the client. */
     private @Nullable Publication publication;
 
     /** The incomplete message of the real node. */
@@ -52,6 +58,7 @@ final class RelayedChannel {
     RelayedChannel(RelayedConnection connection, int number) {
         this.connection = connection;
         this.number = number;
+        this.deliveries = new DeliveryQueues(connection::account);
     }
 
     SortedSet<RequestSubject> subjects(ClientMethod method) {
@@ -102,11 +109,7 @@ final class RelayedChannel {
                             .shortText(method.key())
                             .octet(method.isImmediate() ? 2 : 0)));
         }
-        if (seen != null) {
-            publication = new Publication(method, new MessageFrames(frame), seen, twist);
-        } else if (confirms != null) {
-            confirms.published(null, twist);
-        }
+        publication = new Publication(method, new MessageFrames(frame), seen, twist);
     }
 
     /** Passes a header or a part of a body of the client on. */
@@ -126,12 +129,22 @@ final class RelayedChannel {
             complete.message().frames().forEach(connection::toServer);
         }
         if (confirms != null) {
-            confirms.published(complete.seen(), complete.twist());
+            confirms.published(complete.seen(), complete.twist(), accounting(complete));
         } else if (complete.twist() == Twist.REFUSED && deliveries.isTransactional()) {
             connection.refuse("a nack in a transaction");
         } else {
             probe(complete.method(), complete.seen());
         }
+    }
+
+    /** {@return the step that counts the confirm of a message} */
+    private Runnable accounting(Publication complete) {
+        Optional<QueueAccount> account = complete.method().exchange().isEmpty()
+                ? connection.account(complete.method().key())
+                : Optional.empty();
+        Optional<MessageProperties> properties =
+                account.flatMap(known -> complete.message().properties());
+        return () -> properties.ifPresent(known -> account.orElseThrow().confirmed(known));
     }
 
     /** Passes a frame of the real node on, and the frames of a message together. */
@@ -182,6 +195,8 @@ final class RelayedChannel {
             deliveries.cancelled(fields.shortText());
         } else if (code == GET_OK && question.method() instanceof ClientMethod.Get get) {
             deliveries.got(fields.int64(), get);
+        } else if (code == GET_EMPTY && question.method() instanceof ClientMethod.Get get) {
+            deliveries.gotNothing(get);
         }
         EdgeRequest seen = question.seen();
         connection.answer(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelayedConfirms {
 
-    private record Open(long clientNumber, @Nullable EdgeRequest seen) {}
+    private record Open(long clientNumber, @Nullable EdgeRequest seen, Runnable whenConfirmed) {}
 
     private final RelayedConnection connection;
     private final int channel;
@@ -34,14 +34,14 @@ final class RelayedConfirms {
     }
 
     /** @param seen null if the edge had no rules */
-    void published(@Nullable EdgeRequest seen, Twist twist) {
+    void published(@Nullable EdgeRequest seen, Twist twist, Runnable whenConfirmed) {
         clientCount++;
         translates |= twist != Twist.NONE;
         if (twist == Twist.REFUSED) {
             connection.answer(seen, frame(new ServerMethod.Confirm(false, clientCount, false)));
         } else {
             serverCount += twist == Twist.DOUBLED ? 2 : 1;
-            open.put(serverCount, new Open(clientCount, seen));
+            open.put(serverCount, new Open(clientCount, seen, whenConfirmed));
         }
     }
 
@@ -51,6 +51,9 @@ final class RelayedConfirms {
                 open.subMap(confirm.isMultiple() ? 0 : confirm.number(), true, confirm.number(), true);
         List<Open> ended = List.copyOf(group.values());
         group.clear();
+        if (confirm.isPositive()) {
+            ended.forEach(each -> each.whenConfirmed().run());
+        }
         ended.forEach(each -> connection.answer(each.seen(), List.of()));
         if (!translates) {
             connection.toClient(original);

@@ -11,11 +11,13 @@ import io.embeddedcluster.rabbitmq.internal.channel.Request.Twist;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
+import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.MethodId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,15 +42,18 @@ final class RelayedConnection implements StreamHandler {
     private final Stream client;
     private final Stream server;
     private final Outbox outbox;
+    private final QueueAccounts accounts;
     private final FrameCutter requests = new FrameCutter(PROTOCOL_HEADER_BYTES);
     private final FrameCutter responses = new FrameCutter(0);
     private final Map<Integer, RelayedChannel> channels = new TreeMap<>();
     private String name = "";
+    private String virtualHost = "";
     private boolean isHeldByFault;
 
     /** @param connect opens the stream to the process */
-    RelayedConnection(Host host, Stream client, Function<StreamHandler, Stream> connect) {
+    RelayedConnection(Host host, Stream client, Function<StreamHandler, Stream> connect, QueueAccounts accounts) {
         this.host = host;
+        this.accounts = accounts;
         this.client = client;
         this.outbox = new Outbox(host, client::send, this::reset);
         requests.limitFrames(RabbitConfig.LEAST_FRAME_BYTES);
@@ -89,6 +94,8 @@ final class RelayedConnection implements StreamHandler {
         ClientMethod method = frame.clientMethod().orElse(null);
         if (method instanceof ClientMethod.StartOk login) {
             name = login.properties().text("connection_name").orElse("");
+        } else if (method instanceof ClientMethod.Open open) {
+            virtualHost = open.virtualHost();
         } else if (method instanceof ClientMethod.TuneOk limits) {
             requests.limitFrames(Math.max(limits.frameMaxBytes(), RabbitConfig.LEAST_FRAME_BYTES));
         } else if (method != null && method.id() == MethodId.CHANNEL_OPEN && frame.channel() != 0) {
@@ -109,6 +116,10 @@ final class RelayedConnection implements StreamHandler {
 
     private EdgeRequest atEdge(String api, SortedSet<RequestSubject> subjects) {
         return new EdgeRequest(api, client.peer(), name, 0, subjects, false);
+    }
+
+    Optional<QueueAccount> account(String queue) {
+        return accounts.of(Resource.queue(virtualHost, queue));
     }
 
     void toServer(RawFrame frame) {
@@ -174,6 +185,9 @@ final class RelayedConnection implements StreamHandler {
         public void onBytes(ByteBuffer bytes) {
             responses.add(bytes);
             passResponses();
+            if (!responses.cuts()) {
+                accounts.doubtAll("a client has used another protocol");
+            }
             server.reading(client.isWritable());
         }
 

@@ -24,6 +24,12 @@ Watcher = spawn(fun() -> Watch(FirstAlarms) end).
 IsQuorum = fun(Queue) -> amqqueue:get_type(Queue) =:= rabbit_quorum_queue end.
 Member = fun(Queue) -> {element(1, amqqueue:get_pid(Queue)), node()} end.
 IsHome = fun(Queue) -> amqqueue:qnode(Queue) =:= node() end.
+IsPlain = fun(Queue) ->
+    amqqueue:is_durable(Queue) andalso not amqqueue:is_auto_delete(Queue)
+        andalso lists:member(amqqueue:get_type(Queue), [rabbit_classic_queue, rabbit_quorum_queue])
+        andalso lists:keydelete(<<"x-queue-type">>, 1, amqqueue:get_arguments(Queue)) =:= []
+        andalso {amqqueue:get_policy(Queue), amqqueue:get_operator_policy(Queue)} =:= {undefined, undefined}
+end.
 Role = fun(Queue) ->
     case IsQuorum(Queue) of
         true -> case ets:lookup(ra_state, element(1, Member(Queue))) of [Row] -> element(2, Row); [] -> none end;
@@ -57,6 +63,12 @@ Answer = fun
         receive adjusted -> "ok" after PatienceMillis -> "late" end;
     (<<"leads">>) ->
         Words([lists:member(leader, lists:map(Role, rabbit_amqqueue:list()))]);
+    (<<"plain">>) ->
+        Line = fun(Queue) ->
+            {resource, Host, queue, Name} = amqqueue:get_name(Queue),
+            ["\n", base64:encode(Host), " ", base64:encode(Name), " ", atom_to_list(IsQuorum(Queue))]
+        end,
+        ["ok" | [Line(Queue) || Queue <- rabbit_amqqueue:list(), IsPlain(Queue)]];
     (<<"recovered">>) ->
         true = rabbit:is_serving(),
         [Facts(Queue) || Queue <- rabbit_amqqueue:list(), Role(Queue) =/= none],
