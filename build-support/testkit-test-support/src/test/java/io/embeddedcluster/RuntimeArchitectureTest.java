@@ -12,6 +12,7 @@ import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.support.ModuleRules;
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.world.World;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,7 +89,7 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.world",
                         "..internal.moment",
                         "..internal.application")
-                .or(belongToAnyOf(Polling.class, World.class))
+                .or(belongToAnyOf(Polling.class, World.class, TrustedCertificate.class))
                 .or(simpleName("Deadline"));
     }
 

@@ -27,6 +27,8 @@ class ArchitectureTest extends ModuleRules {
 
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
-        return resideInAnyPackage("..internal.real", "..internal.launcher");
+        return resideInAnyPackage("..internal.real", "..internal.launcher")
+                .or(JavaClass.Predicates.simpleName("DefinitionsFile"))
+                .or(JavaClass.Predicates.simpleName("RabbitProduction")); // only encodes a URL
     }
 }

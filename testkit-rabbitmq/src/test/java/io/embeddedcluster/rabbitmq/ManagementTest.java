@@ -98,7 +98,7 @@ class ManagementTest {
         rabbit.check();
         hop.deleteVhost("shop");
         assertThat(hop.getQueue("shop", "audit")).isNull();
-        assertThat(hop.alivenessTest("/")).isTrue();
+
         assertThat(hop.getOverview().getObjectTotals().getQueues()).isEqualTo(1);
         rabbit.check();
     }

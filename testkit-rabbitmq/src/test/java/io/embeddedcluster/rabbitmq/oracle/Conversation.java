@@ -58,7 +58,10 @@ final class Conversation implements AutoCloseable {
         }
         Outcome[] last = {look()};
         if (ours != null && !ours.equals(last[0])) {
-            Observer.poll(() -> ours.equals(last[0] = look()) || !ours.lines().containsAll(answerLines(last[0])));
+            Observer.poll(() -> {
+                last[0] = look();
+                return ours.equals(last[0]) || !ours.lines().containsAll(answerLines(last[0]));
+            });
         }
         for (int quietCount = 0; ours == null && quietCount < QUIET_LOOKS; ) {
             Outcome next = look();
@@ -109,7 +112,8 @@ final class Conversation implements AutoCloseable {
                 .matcher(line)
                 .results()
                 .forEach(hit -> chosenNames.put(withoutChosenNames(hit.group()), hit.group()));
-        return withoutChosenNames(line);
+        // Two handlers of RabbitMQ race to close the connections of a deleted virtual host.
+        return withoutChosenNames(line).replaceFirst("(vhost '.*' is) deleted", "$1 down");
     }
 
     private static String withoutChosenNames(String line) {
