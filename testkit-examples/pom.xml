@@ -42,11 +42,6 @@
       <version>${spring.lettuce.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.springframework.amqp</groupId>
-      <artifactId>spring-rabbit</artifactId>
-      <version>${spring.amqp.version}</version>
-    </dependency>
-    <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
       <version>${amqp.client.version}</version>
@@ -205,11 +200,6 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-data-redis</artifactId>
-          <version>${spring.boot.version}</version>
-        </dependency>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-rabbitmq</artifactId>
           <version>${spring.boot.version}</version>
         </dependency>
       </dependencies>
