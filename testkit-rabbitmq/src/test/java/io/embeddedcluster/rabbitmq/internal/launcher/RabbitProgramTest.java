@@ -29,7 +29,7 @@ class RabbitProgramTest {
     private BufferedReader out;
     private PrintWriter in;
 
-    private void start(String options) throws IOException {
+    private void start(String options, ProcessBuilder.Redirect errors) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -38,7 +38,7 @@ class RabbitProgramTest {
                 Main.class.getName(),
                 "start"));
         words.addAll(List.of(options.split(" ", -1)));
-        process = new ProcessBuilder(words).redirectErrorStream(true).start();
+        process = new ProcessBuilder(words).redirectError(errors).start();
         out = process.inputReader(UTF_8);
         in = new PrintWriter(process.outputWriter(UTF_8), true);
     }
@@ -48,25 +48,22 @@ class RabbitProgramTest {
         process.destroyForcibly();
     }
 
-    private String read() throws IOException {
-        String line = out.readLine();
-        return line.startsWith("SLF4J") ? read() : line;
-    }
-
     private String ask(String command) throws IOException {
         in.println(command);
-        return read();
+        return out.readLine();
     }
 
     @Test
     void programObeysCommands() throws Exception {
-        start("--nodes 3 --history --queue orders --queue mails,x-queue-type=classic,x-max-length=9");
-        String nodes = read();
+        start(
+                "--nodes 3 --history --queue orders --queue mails,x-queue-type=classic,x-max-length=9",
+                ProcessBuilder.Redirect.INHERIT);
+        String nodes = out.readLine();
         assertThat(nodes).matches("rabbitmq\\.nodes=(127\\.0\\.0\\.1:\\d+,?){3}");
-        assertThat(read()).startsWith("rabbitmq.http=http://127.0.0.1:");
-        assertThat(read()).startsWith("toxiproxy.url=");
-        assertThat(read()).startsWith("seed=");
-        assertThat(read()).isEqualTo("ready");
+        assertThat(out.readLine()).startsWith("rabbitmq.http=http://127.0.0.1:");
+        assertThat(out.readLine()).startsWith("toxiproxy.url=");
+        assertThat(out.readLine()).startsWith("seed=");
+        assertThat(out.readLine()).isEqualTo("ready");
 
         assertThat(ask("leader mails")).isEqualTo("ok rabbit-2");
         assertThat(ask("nack rabbit-3 once queue=orders")).startsWith("ok ");
@@ -101,9 +98,12 @@ class RabbitProgramTest {
     @Test
     void takenPortEndsTheProgramWithOneSentence() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            start("--port " + taken.getLocalPort());
+            start("--port " + taken.getLocalPort(), ProcessBuilder.Redirect.PIPE);
 
-            assertThat(read()).startsWith("error ").contains(":" + taken.getLocalPort());
+            assertThat(process.errorReader(UTF_8).lines().filter(line -> line.startsWith("error ")))
+                    .singleElement()
+                    .asString()
+                    .contains(":" + taken.getLocalPort());
             assertThat(process.waitFor()).isOne();
         }
     }
