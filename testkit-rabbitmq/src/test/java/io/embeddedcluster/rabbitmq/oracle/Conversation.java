@@ -113,7 +113,7 @@ final class Conversation implements AutoCloseable {
                 .results()
                 .forEach(hit -> chosenNames.put(withoutChosenNames(hit.group()), hit.group()));
         // Two handlers of RabbitMQ race to close the connections of a deleted virtual host.
-        return withoutChosenNames(line).replaceFirst("(vhost '.*' is) deleted", "$1 down");
+        return withoutChosenNames(line).replaceFirst("(FORCED - vhost '.*' is) deleted", "$1 down");
     }
 
     private static String withoutChosenNames(String line) {
