@@ -18,14 +18,8 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-buffer</artifactId>
-    </dependency>
+    <!-- netty-common and netty-buffer come through these two. If they stood here, Maven would mix our version of them with the
+         netty-transport of a client such as amqp-client. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
