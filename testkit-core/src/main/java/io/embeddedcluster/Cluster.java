@@ -418,7 +418,7 @@ public final class Cluster implements RunningCluster {
 
     @Override
     public ClusterAwait await() {
-        return new ClusterAwait(this, ClusterAwait.DEFAULT_TIMEOUT);
+        return new ClusterAwait(this, engine.waitLimit());
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.Durations;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
@@ -21,8 +20,6 @@ import java.util.function.Supplier;
  * <p>Immutable. Threading: any thread.
  */
 public final class ClusterAwait implements Await {
-
-    static final Duration DEFAULT_TIMEOUT = ConditionAwait.DEFAULT_TIMEOUT;
 
     private final Cluster cluster;
     private final Duration timeout;

@@ -23,6 +23,12 @@ import java.util.random.RandomGenerator;
  */
 public interface Engine extends AutoCloseable {
 
+    /** The deadline of a wait, unless the test sets another one. */
+    Duration WAIT_LIMIT = Duration.ofSeconds(30);
+
+    /** How long the process of a real server may boot. Six JVMs can start at once, perhaps on a busy machine. */
+    Duration BOOT_LIMIT = Duration.ofMinutes(2);
+
     /** {@return the engine's name, for messages} */
     String name();
 
@@ -79,6 +85,16 @@ public interface Engine extends AutoCloseable {
     /** {@return whether the running nodes serve clients and have copied all data, so that the cluster survives another fault} */
     default boolean hasRecovered() {
         return true;
+    }
+
+    /** {@return whether the process of a real server has started, and does not accept connections yet} */
+    default boolean isBooting() {
+        return false;
+    }
+
+    /** {@return the default deadline of a wait that begins now} A process that boots gets as much time as at the start of the cluster. */
+    default Duration waitLimit() {
+        return isBooting() ? WAIT_LIMIT.plus(BOOT_LIMIT) : WAIT_LIMIT;
     }
 
     /** {@return whether the nodes use their disks, so that a fault of a disk can act} */

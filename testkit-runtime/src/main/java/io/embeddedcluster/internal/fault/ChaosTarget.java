@@ -167,9 +167,9 @@ public class ChaosTarget {
     /** Waits until the cluster has recovered. Fails as the other waits of the system do. */
     protected void awaitRecovery() {
         String what = "the nodes " + nodes.get() + " have recovered";
-        if (!await(what, ConditionAwait.DEFAULT_TIMEOUT, this::hasRecovered)) {
-            throw new ClusterStateException(
-                    "waited " + ConditionAwait.DEFAULT_TIMEOUT + " until " + what + ", in vain");
+        Duration limit = engine.waitLimit();
+        if (!await(what, limit, this::hasRecovered)) {
+            throw new ClusterStateException("waited " + limit + " until " + what + ", in vain");
         }
     }
 

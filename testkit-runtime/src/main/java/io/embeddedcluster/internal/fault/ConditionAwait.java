@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.internal.engine.DeadlineException;
+import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.ClusterStateException;
@@ -18,16 +19,16 @@ public record ConditionAwait(
         BooleanSupplier isClosed, BooleanSupplier hasRecovered, Supplier<String> state, Duration timeout)
         implements Await {
 
-    /** The deadline of a wait, unless the test sets another one. */
-    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-
     /** {@return the waits for some clusters} */
     public static Await of(List<ClusterParts> clusters, Supplier<String> state) {
         return new ConditionAwait(
                 () -> clusters.stream().anyMatch(cluster -> cluster.engine().isClosed()),
                 () -> clusters.stream().allMatch(cluster -> cluster.target().hasRecovered()),
                 state,
-                DEFAULT_TIMEOUT);
+                clusters.stream()
+                        .map(cluster -> cluster.engine().waitLimit())
+                        .max(Duration::compareTo)
+                        .orElse(Engine.WAIT_LIMIT));
     }
 
     @Override

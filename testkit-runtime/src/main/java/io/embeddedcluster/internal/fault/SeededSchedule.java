@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.Engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +56,7 @@ public record SeededSchedule(
      */
     public static SeededSchedule of(Supplier<List<ChaosTarget>> targets, long seed) {
         return new SeededSchedule(
-                targets,
-                seed,
-                List.of(),
-                List.of(),
-                false,
-                Optional.empty(),
-                EVERY,
-                DURING,
-                ConditionAwait.DEFAULT_TIMEOUT);
+                targets, seed, List.of(), List.of(), false, Optional.empty(), EVERY, DURING, Engine.WAIT_LIMIT);
     }
 
     /** {@return a schedule with the default times for the members of a world} */

@@ -47,7 +47,7 @@ final class RealNode extends ProcessNode {
     /** A client must try another node while this node boots. */
     @Override
     protected StreamHandler acceptClient(Stream stream) {
-        if (isReady()) {
+        if (!isBooting()) {
             return new RelayedConnection(host, stream, toProcess(own.amqp()), accounts);
         }
         stream.reset();

@@ -35,6 +35,11 @@ public abstract class LiveEngine implements Engine {
     }
 
     @Override
+    public final boolean isBooting() {
+        return live.slots().stream().anyMatch(NodeSlot::isBooting);
+    }
+
+    @Override
     public Links links() {
         return new FabricLinks(live);
     }

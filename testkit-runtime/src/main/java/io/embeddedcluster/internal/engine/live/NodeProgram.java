@@ -16,6 +16,11 @@ public interface NodeProgram {
     /** Hands over the leaderships of this node, makes its state durable, and then calls {@code done}. */
     void shutdown(Runnable done);
 
+    /** {@return whether the node has a process outside of this JVM that is not ready yet} Threading: any thread. */
+    default boolean isBooting() {
+        return false;
+    }
+
     /** The node is frozen. A node that has a process outside of this JVM freezes the process, too. */
     default void paused() {}
 

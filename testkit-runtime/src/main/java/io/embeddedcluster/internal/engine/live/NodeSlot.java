@@ -70,7 +70,7 @@ public final class NodeSlot<P extends NodeProgram> {
     private final Consumer<String> journal;
     private final Object transitions = new Object();
     private volatile State state = State.DOWN;
-    private @Nullable P running;
+    private volatile @Nullable P running;
     private @Nullable String refusal;
     private Runnable whenDown = () -> {};
     /** Whether the node has ended, but the operating system may still accept connections on its port. */
@@ -152,6 +152,12 @@ public final class NodeSlot<P extends NodeProgram> {
     /** {@return whether the node is up and not frozen} */
     public boolean isResponsive() {
         return state == State.RUNNING;
+    }
+
+    /** {@return whether the node is up and not frozen, but its process is not ready yet} */
+    boolean isBooting() {
+        P present = running;
+        return isResponsive() && present != null && present.isBooting();
     }
 
     /**

@@ -26,7 +26,7 @@ public abstract class ProcessNode implements NodeProgram {
     private final int clientPort;
     private final Consumer<String> whenDead;
 
-    private boolean isReady;
+    private volatile boolean isReady;
 
     /**
      * Makes the node.
@@ -81,9 +81,9 @@ public abstract class ProcessNode implements NodeProgram {
         probe.stream = toProcess(clientPort).apply(probe);
     }
 
-    /** {@return whether the process accepts connections} */
-    public final boolean isReady() {
-        return isReady;
+    @Override
+    public final boolean isBooting() {
+        return !isReady;
     }
 
     private StreamHandler accept(Stream stream) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.process;
 
+import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -9,7 +10,6 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.PortReservation;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,6 @@ import java.util.function.Supplier;
 
 /** The server processes of one cluster, with the nodes in front of them. Threading: any thread but an event loop. */
 public final class ProcessNodes implements AutoCloseable {
-
-    /** Six JVMs can start at once, perhaps on a busy machine. */
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     private static final DiskPolicy NO_DISK = new DiskPolicy(DiskSpace.unlimited(), false);
 
@@ -118,7 +115,7 @@ public final class ProcessNodes implements AutoCloseable {
      */
     public void start(Supplier<String> suspicion) {
         slots.forEach(NodeSlot::start);
-        boolean areReady = live.await("all servers accept connections", START_LIMIT, () -> {
+        boolean areReady = live.await("all servers accept connections", Engine.BOOT_LIMIT, () -> {
             slots.stream().filter(slot -> !slot.isRunning()).findFirst().ifPresent(slot -> {
                 throw new EngineException(suspicion.get() + slot.name() + " did not start" + lastLines(slot));
             });
@@ -127,7 +124,8 @@ public final class ProcessNodes implements AutoCloseable {
         if (!areReady) {
             NodeSlot<?> late =
                     slots.stream().filter(slot -> !isReady(slot)).findFirst().orElseThrow();
-            throw new EngineException(late.name() + " accepts no connections after " + START_LIMIT + lastLines(late));
+            throw new EngineException(
+                    late.name() + " accepts no connections after " + Engine.BOOT_LIMIT + lastLines(late));
         }
     }
 
@@ -137,7 +135,7 @@ public final class ProcessNodes implements AutoCloseable {
 
     /** {@return whether the process of a node runs and accepts connections} */
     public static boolean isReady(NodeSlot<? extends ProcessNode> slot) {
-        return slot.ask("say whether its process accepts connections", ProcessNode::isReady)
+        return slot.ask("say whether its process accepts connections", node -> !node.isBooting())
                 .orElse(false);
     }
 

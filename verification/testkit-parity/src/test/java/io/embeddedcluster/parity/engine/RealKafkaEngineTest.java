@@ -12,6 +12,8 @@ import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
+import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
@@ -47,8 +49,12 @@ class RealKafkaEngineTest {
         leader.kill();
         cluster.await().leaderOf("orders", 0).isNot(leader);
         producer.send(new ProducerRecord<>("orders", "a hat")).get();
+        Engine engine = ClusterParts.of(cluster).engine();
+        assertThat(engine.waitLimit()).as("while a process is dead").isEqualTo(Engine.WAIT_LIMIT);
         leader.start();
+        assertThat(engine.waitLimit()).as("while a process boots").isEqualTo(Engine.WAIT_LIMIT.plus(Engine.BOOT_LIMIT));
         cluster.await().topic("orders").isFullyInSync();
+        assertThat(engine.waitLimit()).as("after the boot").isEqualTo(Engine.WAIT_LIMIT);
         int preferred = cluster.topic("orders").partition(0).replicas().get(0).broker();
         cluster.await()
                 .until(
