@@ -75,6 +75,17 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-rabbitmq</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>${amqp.client.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

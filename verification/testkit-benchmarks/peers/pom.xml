@@ -24,6 +24,8 @@
     <module>testkit-redis.xml</module>
     <module>jedis.xml</module>
     <module>jedis-mock.xml</module>
+    <module>testkit-rabbitmq.xml</module>
+    <module>amqp-client.xml</module>
   </modules>
 
   <properties>

@@ -12,8 +12,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 
 /**
  * Measures each row with each peer. The peers take turns, so that a busy machine slows all of them down equally. The README of this module
@@ -21,9 +23,11 @@ import java.util.concurrent.FutureTask;
  *
  * <p>System properties, all optional: {@code benchmark.rows} and {@code benchmark.peers} contain names, separated by commas.
  * {@code benchmark.rounds} is at least 1, and 9 by default. {@code benchmark.classes} is a class path that comes before the testkit's jar.
+ * With {@code benchmark.rabbitmq}, only the peers for RabbitMQ run, and the README gets their table if no other property is set.
  */
 public final class Benchmark {
 
+    private static final String ONLY_RABBIT = "benchmark.rabbitmq";
     private static final String DEFAULT_ROUNDS = "9";
 
     /** If a peer has spent this time on a row, it gets no further round. A slow row already repeats its work within one JVM. */
@@ -53,6 +57,10 @@ public final class Benchmark {
     private static void run(Path module) throws Exception {
         List<Row> rows = selected("benchmark.rows", Row.values());
         List<Peer> peers = selected("benchmark.peers", Peer.values());
+        Set<String> choices = choices();
+        if (choices.contains(ONLY_RABBIT)) {
+            peers.removeIf(peer -> !peer.size().hasQueues());
+        }
         int rounds = rounds();
         Benchmark benchmark = new Benchmark(new FreshJvm(module.resolve("peers/target"), classes()));
         for (int round = 0; round < rounds; round++) {
@@ -64,10 +72,12 @@ public final class Benchmark {
                 Collections.rotate(peers, 1); // no peer is always the first
             }
         }
-        if (isAll()) {
+        if (choices.isEmpty()) {
             new Readme(module).write(benchmark.results);
+        } else if (choices.equals(Set.of(ONLY_RABBIT))) {
+            new Readme(module).writeRabbit(benchmark.results);
         } else {
-            System.out.println(MarkdownTable.of(benchmark.results));
+            System.out.println(MarkdownTable.of(benchmark.results, Set.of(Peer.Protocol.values())));
         }
     }
 
@@ -110,9 +120,11 @@ public final class Benchmark {
         spent.merge(new Cell(row, peer), Duration.ofNanos(System.nanoTime() - begin), Duration::plus);
     }
 
-    /** {@return whether all rows and peers were measured, so that the results can be published} */
-    private static boolean isAll() {
-        return System.getProperties().stringPropertyNames().stream().noneMatch(name -> name.startsWith("benchmark."));
+    /** {@return the properties that narrow or change this run} */
+    private static Set<String> choices() {
+        return System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith("benchmark."))
+                .collect(Collectors.toSet());
     }
 
     private static <T> List<T> selected(String property, T[] all) {

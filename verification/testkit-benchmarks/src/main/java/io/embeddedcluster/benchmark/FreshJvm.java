@@ -49,7 +49,6 @@ final class FreshJvm {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(row.jvmOptions());
             command.addAll(List.of(
-                    "-Xmx1g",
                     "-Djava.io.tmpdir=" + directory,
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                     "-classpath",

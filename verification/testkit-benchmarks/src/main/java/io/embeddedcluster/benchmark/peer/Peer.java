@@ -20,13 +20,18 @@ public enum Peer {
     REDIS_PROCESSES("Redis 7.0 in 6 processes", "jedis", Size.REDIS_CLUSTER),
     REDIS_ONE("testkit, 1 server", "testkit-redis", Size.REDIS_SERVER),
     REDIS_PROCESS("Redis 7.0 in a process", "jedis", Size.REDIS_SERVER),
-    JEDIS_MOCK("jedis-mock", "jedis-mock", Size.REDIS_SERVER);
+    JEDIS_MOCK("jedis-mock", "jedis-mock", Size.REDIS_SERVER),
+    RABBIT("testkit, 3 nodes", "testkit-rabbitmq", Size.THREE_NODES),
+    RABBIT_PROCESSES("RabbitMQ 4.2 in 3 processes", "amqp-client", Size.THREE_NODES),
+    RABBIT_ONE("testkit, 1 node", "testkit-rabbitmq", Size.ONE_NODE),
+    RABBIT_PROCESS("RabbitMQ 4.2 in a process", "amqp-client", Size.ONE_NODE);
 
     /** The protocol of the clients. */
     public enum Protocol {
         KAFKA,
         ZOOKEEPER,
-        REDIS
+        REDIS,
+        AMQP
     }
 
     /** The kind and the number of servers. */
@@ -36,7 +41,9 @@ public enum Peer {
         ENSEMBLE(Protocol.ZOOKEEPER),
         ONE_SERVER(Protocol.ZOOKEEPER),
         REDIS_CLUSTER(Protocol.REDIS),
-        REDIS_SERVER(Protocol.REDIS);
+        REDIS_SERVER(Protocol.REDIS),
+        THREE_NODES(Protocol.AMQP),
+        ONE_NODE(Protocol.AMQP);
 
         private final Protocol protocol;
 
@@ -62,6 +69,11 @@ public enum Peer {
         /** {@return whether clients speak the protocol of Redis} */
         public boolean hasKeys() {
             return protocol == Protocol.REDIS;
+        }
+
+        /** {@return whether clients speak the protocol of RabbitMQ} */
+        public boolean hasQueues() {
+            return protocol == Protocol.AMQP;
         }
     }
 
@@ -98,6 +110,15 @@ public enum Peer {
                 .orElseThrow();
     }
 
+    /** {@return whether the servers run outside of the JVM, so that its threads and its heap do not show them} */
+    public boolean hasProcesses() {
+        return this == PROCESSES
+                || this == REDIS_PROCESSES
+                || this == REDIS_PROCESS
+                || this == RABBIT_PROCESSES
+                || this == RABBIT_PROCESS;
+    }
+
     /** {@return the number of replicas of each partition} */
     public int replicationFactor() {
         return size == Size.THREE_BROKERS ? 3 : 1;
@@ -121,6 +142,10 @@ public enum Peer {
             case REDIS_ONE -> TestkitRedis.start(false);
             case REDIS_PROCESS -> RedisProcesses.start(false);
             case JEDIS_MOCK -> new JedisMock();
+            case RABBIT -> TestkitRabbit.start(3);
+            case RABBIT_PROCESSES -> RabbitProcesses.start(3);
+            case RABBIT_ONE -> TestkitRabbit.start(1);
+            case RABBIT_PROCESS -> RabbitProcesses.start(1);
         };
     }
 

@@ -11,6 +11,7 @@ public enum Row {
     FIRST_RECORD_C1,
     FIRST_ZNODE,
     FIRST_SET,
+    FIRST_CONFIRM,
     PROGRAM,
     START,
     FAILOVER,
@@ -39,6 +40,10 @@ public enum Row {
     ZNODE_ROUND_TRIP,
     SET_ROUND_TRIP,
     REDIS_FAILOVER,
+    RATES_CLASSIC,
+    RATES_QUORUM,
+    MILLION_CLASSIC,
+    MILLION_QUORUM,
     FAILOVER_OF_1000,
     PARTITIONS_10000;
 
@@ -47,7 +52,9 @@ public enum Row {
 
     /** {@return the options of the JVM that measures this row} */
     public List<String> jvmOptions() {
-        return this == FIRST_RECORD_C1 ? List.of(QUICK_COMPILER) : List.of();
+        // Three nodes keep their million messages in one heap, and each node may fill only a part of it.
+        String heap = this == MILLION_CLASSIC || this == MILLION_QUORUM ? "-Xmx16g" : "-Xmx1g";
+        return this == FIRST_RECORD_C1 ? List.of(heap, QUICK_COMPILER) : List.of(heap);
     }
 
     /** {@return whether this row can be measured with these servers} */
@@ -58,8 +65,7 @@ public enum Row {
         Size size = peer.size();
         return switch (this) {
             case START -> true;
-            // These rows would not see servers outside of the JVM.
-            case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> peer != Peer.REDIS_PROCESSES && peer != Peer.REDIS_PROCESS;
+            case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
             case PROGRAM, HISTORY, EXPLORED_RUN -> peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
@@ -81,6 +87,9 @@ public enum Row {
             case ENSEMBLE_FAILOVER -> size == Size.ENSEMBLE;
             case FIRST_SET, SET_ROUND_TRIP -> size.hasKeys();
             case REDIS_FAILOVER -> size == Size.REDIS_CLUSTER;
+            case FIRST_CONFIRM, RATES_CLASSIC, RATES_QUORUM -> size.hasQueues();
+            // Three real nodes on one machine can take longer than the limit of a JVM.
+            case MILLION_CLASSIC, MILLION_QUORUM -> size.hasQueues() && peer != Peer.RABBIT_PROCESSES;
         };
     }
 
@@ -106,6 +115,7 @@ public enum Row {
             case FIRST_RECORD_C1 -> new FirstRecord("the same with " + QUICK_COMPILER, Transport.PLAINTEXT);
             case FIRST_ZNODE -> new FirstZnode();
             case FIRST_SET -> new FirstSet();
+            case FIRST_CONFIRM -> new FirstConfirm();
             case PROGRAM -> new ProgramStart();
             case START -> new StartAndClose();
             case FAILOVER -> new Failover();
@@ -134,6 +144,10 @@ public enum Row {
             case ZNODE_ROUND_TRIP -> new ZnodeRoundTrip();
             case SET_ROUND_TRIP -> new SetRoundTrip();
             case REDIS_FAILOVER -> new RedisFailover();
+            case RATES_CLASSIC -> new MessageRates(AmqpQueue.CLASSIC);
+            case RATES_QUORUM -> new MessageRates(AmqpQueue.QUORUM);
+            case MILLION_CLASSIC -> new LongQueue(AmqpQueue.CLASSIC);
+            case MILLION_QUORUM -> new LongQueue(AmqpQueue.QUORUM);
             case FAILOVER_OF_1000 -> new PartitionFailover();
             case PARTITIONS_10000 -> new ManyPartitions();
         };

@@ -10,8 +10,8 @@ final class StartAndClose implements Measurement {
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
-        int count =
-                peer == Peer.PROCESSES ? 2 : STARTS; // new processes gain nothing from earlier starts, and take minutes
+        // New processes gain nothing from earlier starts, and ten starts of these servers take minutes.
+        int count = peer.hasProcesses() && !peer.size().hasKeys() ? 2 : STARTS;
         long[] starts = new long[count];
         long[] closes = new long[count];
         for (int i = 0; i < count; i++) {
