@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.KafkaRequest;
-import io.embeddedcluster.fixture.OwnProcess;
+import io.embeddedcluster.internal.launcher.Main;
+import io.embeddedcluster.support.OwnProcess;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -131,8 +132,8 @@ class SmallGuardsTest {
     @Test
     @Tag("slow")
     void aFrameThatIsLargerThanTheHeapIsRefused() throws Exception {
-        try (OwnProcess cluster = new OwnProcess(64, "--brokers=1")) {
-            String[] address = cluster.bootstrapServers().split(":", 2);
+        try (OwnProcess cluster = new OwnProcess(Main.class, 64, "--brokers=1")) {
+            String[] address = cluster.announced("bootstrap.servers").split(":", 2);
             try (Socket client = new Socket(address[0], Integer.parseInt(address[1]))) {
                 client.getOutputStream()
                         .write(ByteBuffer.allocate(4).putInt(90 << 20).array());

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fixture.KeyedLoad;
-import io.embeddedcluster.fixture.OwnProcess;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.message.ApiVersionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
+import io.embeddedcluster.internal.launcher.Main;
+import io.embeddedcluster.support.OwnProcess;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,7 +55,7 @@ class SmallHeapTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new OwnProcess(HEAP_MEGABYTES, "--brokers=1", "--topic=large:1:1", "--topic=orders:1:1");
+        cluster = new OwnProcess(Main.class, HEAP_MEGABYTES, "--brokers=1", "--topic=large:1:1", "--topic=orders:1:1");
     }
 
     @AfterEach
@@ -68,7 +69,7 @@ class SmallHeapTest {
         int requestCount = 100;
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            Client client = new Client(cluster.bootstrapServers());
+            Client client = new Client(cluster.announced("bootstrap.servers"));
             clients.add(client);
             for (int id = 0; id < requestCount; id++) {
                 client.send(fetchOfLargeRecord(id));
@@ -95,13 +96,13 @@ class SmallHeapTest {
         apiVersions.get(longRequest, 0, apiVersions.remaining());
         ByteBuffer.wrap(longRequest).putInt(0, longRequest.length - Integer.BYTES);
         int half = longRequest.length / 2;
-        Client stalling = new Client(cluster.bootstrapServers());
+        Client stalling = new Client(cluster.announced("bootstrap.servers"));
         stalling.socket.getOutputStream().write(longRequest, 0, half);
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             answers.add(CompletableFuture.supplyAsync(
                     () -> {
-                        try (Client client = new Client(cluster.bootstrapServers())) {
+                        try (Client client = new Client(cluster.announced("bootstrap.servers"))) {
                             client.socket.getOutputStream().write(longRequest);
                             return client.receive().getInt();
                         } catch (IOException e) {
@@ -125,9 +126,9 @@ class SmallHeapTest {
     /** A real broker with a full disk also refuses records, but then it stops. */
     @Test
     void aFullDiskRefusesRecordsUntilOthersAreDeleted() throws Exception {
-        Map<String, Object> properties =
-                Map.of("bootstrap.servers", cluster.bootstrapServers(), "retries", 0, "enable.idempotence", false);
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+        Map<String, Object> properties = Map.of(
+                "bootstrap.servers", cluster.announced("bootstrap.servers"), "retries", 0, "enable.idempotence", false);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.announced("bootstrap.servers")));
                 KafkaProducer<byte[], byte[]> producer =
                         new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
             ProducerRecord<byte[], byte[]> large = new ProducerRecord<>("large", new byte[ZNODE_BYTES]);
@@ -147,10 +148,10 @@ class SmallHeapTest {
 
     @Test
     void quorumNodeAnswersAsFastAsEachClientReads() throws Exception {
-        ZooKeeper other = new ZooKeeper(cluster.quorumConnectString(), PATIENCE_MILLIS, event -> {});
+        ZooKeeper other = new ZooKeeper(cluster.announced("quorum.connect"), PATIENCE_MILLIS, event -> {});
         other.create("/large", new byte[ZNODE_BYTES], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         int requestCount = 600;
-        Client client = new Client(cluster.quorumConnectString());
+        Client client = new Client(cluster.announced("quorum.connect"));
         // The request for a new session: protocol version, last zxid, timeout, no session and no password yet.
         client.send(ByteBuffer.allocate(48)
                 .putInt(44)
@@ -191,7 +192,7 @@ class SmallHeapTest {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of(
                         "bootstrap.servers",
-                        cluster.bootstrapServers(),
+                        cluster.announced("bootstrap.servers"),
                         "compression.type",
                         "gzip",
                         "max.request.size",
@@ -209,7 +210,7 @@ class SmallHeapTest {
 
     private void othersAreServed() {
         Properties properties = new Properties();
-        properties.setProperty("bootstrap.servers", cluster.bootstrapServers());
+        properties.setProperty("bootstrap.servers", cluster.announced("bootstrap.servers"));
         try (KeyedLoad load = new KeyedLoad("orders", 1, properties, Map.of())) {
             load.send(100);
             load.flush();
@@ -219,7 +220,7 @@ class SmallHeapTest {
 
     private void produceLargeRecord() throws Exception {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers()),
+                Map.of("bootstrap.servers", cluster.announced("bootstrap.servers")),
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>("large", new byte[ZNODE_BYTES + 1_000]))

@@ -17,4 +17,9 @@ public final class HeapShare {
     public static int limitOfOne(int realBytes) {
         return (int) Math.min(realBytes, 2 * SHARE_BYTES);
     }
+
+    /** {@return the five eighths of the heap that the stored messages of all nodes of a cluster may fill together} */
+    public static long ofAllNodes() {
+        return 5 * SHARE_BYTES;
+    }
 }

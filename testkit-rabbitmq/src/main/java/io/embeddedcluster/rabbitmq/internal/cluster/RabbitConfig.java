@@ -27,6 +27,7 @@ public final class RabbitConfig {
     /** The smallest frame size that a client may choose, and the limit until the client has chosen. */
     public static final int LEAST_FRAME_BYTES = 8_192;
 
+    private static final String WATERMARK = "vm_memory_high_watermark.absolute";
     private static final int MOST_INT16 = 65_535;
     private static final int MOST_MESSAGE_BYTES = 64 << 20;
     private static final SortedMap<String, ConfigDefinition> DEFINITIONS = definitions();
@@ -62,11 +63,7 @@ public final class RabbitConfig {
                 "client-local",
                 ConfigRule.oneOf("client-local", "balanced"));
         all.add("quorum_queue.initial_cluster_size", ConfigType.INT, "3", ConfigRule.atLeast(1));
-        all.add(
-                "vm_memory_high_watermark.absolute",
-                ConfigType.LONG,
-                Integer.toString(HeapShare.limitOfOne(Integer.MAX_VALUE)),
-                ConfigRule.atLeast(0));
+        all.add(WATERMARK, ConfigType.LONG, Long.toString(HeapShare.ofAllNodes()), ConfigRule.atLeast(0));
         return all.byName();
     }
 
@@ -145,8 +142,8 @@ public final class RabbitConfig {
         return values.intValue("quorum_queue.initial_cluster_size");
     }
 
-    /** {@return how much heap the messages of one node may need before it raises its memory alarm} */
-    public long memoryWatermarkBytes() {
-        return values.longValue("vm_memory_high_watermark.absolute");
+    /** {@return how much heap the messages of one node may need before it raises its memory alarm} By default, the nodes divide their part of the heap. */
+    public long memoryWatermarkBytes(int nodeCount) {
+        return values.longValue(WATERMARK) / (explicit().containsKey(WATERMARK) ? 1 : nodeCount);
     }
 }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class OpenConnection implements ChannelOwner {
 
     /** The connection takes no further request while its unfinished requests weigh this much. */
-    private static final long MOST_UNFINISHED_BYTES = 32 << 20;
+    private static final long MOST_UNFINISHED_BYTES = 4 << 20;
 
     private static final int BYTES_OF_A_REQUEST = 8_192;
 

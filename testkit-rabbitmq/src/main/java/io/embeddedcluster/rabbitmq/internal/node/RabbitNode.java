@@ -53,7 +53,7 @@ public final class RabbitNode implements NodeProgram {
     public RabbitNode(Host host, NodeSetup setup) {
         this.node = NodeParts.of(host, setup);
         this.broker = new Broker(node, new QueueLinks(node), new DirectReplies(node));
-        this.queues = new HostedQueues(node, broker.links());
+        this.queues = new HostedQueues(node, broker.links(), this::checkAlarms);
         this.management = new ManagementApi(broker, queues, this::connections, this::isServing);
     }
 
@@ -127,7 +127,7 @@ public final class RabbitNode implements NodeProgram {
         Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
         alarms.addAll(node.setup().raisedAlarms().get());
         if (queues.all().stream().mapToLong(queue -> queue.state().heapBytes()).sum()
-                >= node.config().memoryWatermarkBytes()) {
+                >= node.config().memoryWatermarkBytes(node.setup().nodeCount())) {
             alarms.add(Alarm.MEMORY);
         }
         node.alarms().set(alarms);

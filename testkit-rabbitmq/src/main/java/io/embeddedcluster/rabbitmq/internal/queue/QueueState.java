@@ -34,8 +34,11 @@ public final class QueueState {
     /** A full quorum queue takes messages again when it has fallen to this share of its limit. */
     private static final double SHARE_TO_RESUME = 0.8;
 
-    /** A message needs about this much heap beside its body. */
-    private static final int OVERHEAD_BYTES = 400;
+    /** A message needs about this much heap beside its content. */
+    private static final int OVERHEAD_BYTES = 700;
+
+    /** The content is in the queue and on the disk, whose files reserve space to grow. */
+    private static final int COPY_COUNT = 3;
 
     final ReadyMessages ready;
     final Dispatch dispatch;
@@ -166,7 +169,7 @@ public final class QueueState {
 
     private void count(Stored stored) {
         nextPosition = Math.max(nextPosition, stored.position() + 1);
-        heapBytes += stored.message().bodyBytes() + OVERHEAD_BYTES;
+        heapBytes += heapBytes(stored.message());
     }
 
     /** A quorum queue refuses messages only after it has gone beyond its limit, and never a dead letter that waits for no confirm. */
@@ -247,7 +250,7 @@ public final class QueueState {
     }
 
     private void forget(Stored stored, Removal reason) {
-        heapBytes -= stored.message().bodyBytes() + OVERHEAD_BYTES;
+        heapBytes -= heapBytes(stored.message());
         effects.removed(stored, reason, dispatch.nextDeliveryId());
     }
 
@@ -383,6 +386,12 @@ public final class QueueState {
     /** {@return the dead letters that the queue still keeps, oldest first} */
     public Collection<Transfer> transfers() {
         return transfers.values();
+    }
+
+    private static long heapBytes(Envelope message) {
+        return (long) COPY_COUNT
+                        * (message.bodyBytes() + message.content().properties().remaining())
+                + OVERHEAD_BYTES;
     }
 
     /** {@return about how much heap the messages need} */

@@ -4,6 +4,7 @@ import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
 import io.embeddedcluster.rabbitmq.internal.cluster.Peers;
 import io.embeddedcluster.rabbitmq.internal.link.QueueLinks;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,16 +17,31 @@ public final class HostedQueues {
     /** How often a node repeats what may have been lost. */
     public static final Duration TICK = Duration.ofMillis(250);
 
+    private static final int GROWTH_BYTES = 256 << 10;
+
     private final NodeParts node;
     private final QueueLinks links;
     private final Map<Long, HostedQueue> hosted = new LinkedHashMap<>();
+    private long newBytes;
 
-    /** Begins without queues. */
-    public HostedQueues(NodeParts node, QueueLinks links) {
+    /**
+     * Begins without queues.
+     *
+     * @param whenGrown runs after some large batches, because a fast publisher can fill a small heap between two ticks
+     */
+    public HostedQueues(NodeParts node, QueueLinks links, Runnable whenGrown) {
         this.node = node;
         this.links = links;
-        node.peers()
-                .on(Peers.Subject.BATCH, (sender, in) -> get(in.int64()).ifPresent(queue -> queue.receive(in.rest())));
+        node.peers().on(Peers.Subject.BATCH, (sender, in) -> {
+            Optional<HostedQueue> queue = get(in.int64());
+            ByteBuffer batch = in.rest();
+            newBytes += batch.remaining();
+            queue.ifPresent(present -> present.receive(batch));
+            if (newBytes >= GROWTH_BYTES) {
+                newBytes = 0;
+                whenGrown.run();
+            }
+        });
         node.peers().listen((peer, isUp) -> all().forEach(queue -> queue.peerChanged(peer, isUp)));
     }
 

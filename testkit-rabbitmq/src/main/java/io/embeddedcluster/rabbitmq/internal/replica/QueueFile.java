@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.replica;
 
+import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.host.DiskFile;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
 import io.embeddedcluster.rabbitmq.internal.queue.Stored;
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +37,7 @@ final class QueueFile {
     private static final Duration WRITE_DELAY = Duration.ofMillis(200);
     private static final long LEAST_GARBAGE_BYTES = 8 << 20;
     private static final int RECORD_OVERHEAD_BYTES = 100;
-    private static final int MESSAGES_OF_A_PIECE = 1_000;
+    private static final int PIECE_BYTES = 256 << 10;
 
     private final NodeParts node;
     private final String name;
@@ -149,12 +151,16 @@ final class QueueFile {
     }
 
     private void rewrite(List<Stored> all) {
-        FieldWriter pieces = new FieldWriter();
-        for (int from = 0; from < all.size(); from += MESSAGES_OF_A_PIECE) {
-            List<Stored> some = all.subList(from, Math.min(all.size(), from + MESSAGES_OF_A_PIECE));
-            pieces.raw(Checksummed.of(out -> some.forEach(stored -> stored.write(out.octet('m')))));
+        Iterator<Stored> left = all.iterator();
+        List<ByteBuffer> pieces = new ArrayList<>();
+        while (left.hasNext()) {
+            pieces.add(Checksummed.of(out -> {
+                while (left.hasNext() && out.sizeBytes() < PIECE_BYTES) {
+                    left.next().write(out.octet('m'));
+                }
+            }));
         }
-        file().replace(pieces.toBuffer());
+        file().replace(Buffers.joined(pieces.toArray(ByteBuffer[]::new)));
         unwritten.clear();
         garbageBytes = 0;
     }
