@@ -64,7 +64,7 @@ class ExploreTestTest {
                                                         "Fault: just after INCR of key count (call 1), the answer of redis-1 was lost with its connection."),
                                         line -> assertThat(line)
                                                 .isEqualTo(
-                                                        "Cause: the server had served INCR of key count, but a client did not get the answer in time; then a client went on with INCR of key count; the servers have served 2 such requests, but only 1 without faults."),
+                                                        "Cause: the server had served INCR of key count, but a client did not get the answer in time; then a client went on with INCR of key count; the servers have served 2 such requests, but only 1 without faults, as if a retry had repeated a request that took effect all the same."),
                                         line -> assertThat(line).isEmpty(),
                                         line -> assertThat(line).startsWith("To repeat it"),
                                         line -> assertThat(line).isEmpty(),

@@ -54,16 +54,15 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
 
     /** The history knows what became of a message. The steps around the fault show what else the application did. */
     private String withSteps(String cause) {
-        boolean isWorkUndone = Judge.isStall(failure)
-                || Trial.anomalyOf(failure).filter(CauseCheck.MISSING::equals).isPresent();
-        return Stream.concat(
-                        Stream.of(cause.replaceFirst("\\.$", "")),
-                        isWorkUndone
-                                ? Stream.concat(
-                                        factsOfServers().filter(fact -> !cause.contains(fact)),
-                                        trail.factsOfUndoneWork().stream())
-                                : Stream.empty())
-                .collect(Collectors.joining("; "));
+        String anomaly = Trial.anomalyOf(failure).orElse("");
+        List<String> facts = new ArrayList<>(List.of(cause.replaceFirst("\\.$", "")));
+        if (Judge.isStall(failure) || anomaly.equals(CauseCheck.MISSING)) {
+            factsOfServers().filter(fact -> !cause.contains(fact)).forEach(facts::add);
+            facts.addAll(trail.factsOfUndoneWork());
+        } else if (anomaly.equals("doubled-effect")) {
+            trail.factOfDoubledWork().ifPresent(facts::add);
+        }
+        return String.join("; ", facts);
     }
 
     private Stream<String> factsOfServers() {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.hazard.Hazard;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +79,8 @@ public final class Trail implements Moments.Listener, AutoCloseable {
     /** What a step has in common with its repetitions. */
     private record Key(String actor, String api, Set<RequestSubject> subjects) {}
 
+    private record Input(RequestSubject source, boolean isOfInstance) {}
+
     private final Ambush fault;
     private final Deque<Step> before = new ArrayDeque<>();
 
@@ -87,6 +91,9 @@ public final class Trail implements Moments.Listener, AutoCloseable {
 
     /** How often each write after the fault has got an empty answer. */
     private final Map<Key, Integer> inVainCounts = new HashMap<>();
+
+    /** The topics, queues and channels from which the application has got messages before the fault, and no message since. */
+    private final Set<Input> driedUp = new LinkedHashSet<>();
 
     private final Senders senders;
     private long momentCount;
@@ -108,6 +115,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
         senders.note(occurrence);
+        noteInput(occurrence);
         if (occurrence.side() != Hazard.Side.AFTER && occurrence.role() != RequestRole.DELIVERS) {
             return Optional.empty();
         }
@@ -124,6 +132,19 @@ public final class Trail implements Moments.Listener, AutoCloseable {
             after.add(step);
         }
         return Optional.empty();
+    }
+
+    private void noteInput(Occurrence occurrence) {
+        if (occurrence.isReceipt() || occurrence.request().api().equals(EdgeRequest.MESSAGE)) {
+            for (RequestSubject source : occurrence.subjects()) {
+                Input input = new Input(source, occurrence.instance().isPresent());
+                if (fault.hit().isPresent()) {
+                    driedUp.remove(input);
+                } else if (driedUp.size() < MOST_KEPT) {
+                    driedUp.add(input);
+                }
+            }
+        }
     }
 
     @Override
@@ -159,8 +180,13 @@ public final class Trail implements Moments.Listener, AutoCloseable {
                 .or(() -> hasStalled ? writesWithoutEffect() : Optional.empty())
                 .or(this::lastSteps)
                 .ifPresent(facts::add);
+        Optional<String> missedInput = hasStalled ? missedInput() : Optional.empty();
+        missedInput.ifPresent(facts::add);
         facts.addAll(nextSteps(hit().actor(), later()));
-        (hasStalled ? loop().or(this::droppedSteps) : surplus(usualCount)).ifPresent(facts::add);
+        (hasStalled
+                        ? loop().or(() -> missedInput.isPresent() ? Optional.empty() : droppedSteps())
+                        : surplus(usualCount))
+                .ifPresent(facts::add);
         return facts;
     }
 
@@ -258,10 +284,37 @@ public final class Trail implements Moments.Listener, AutoCloseable {
                         .map(step -> "after the fault came " + step.text() + " by " + step.actor());
     }
 
+    /** An application can repeat the work that a fault has undone only if it gets its input again. */
+    private Optional<String> missedInput() {
+        String confirmation = later().stream()
+                .filter(step -> step.is(RequestRole.CONFIRMS)
+                        && !step.kind().equals(hit().kind())
+                        && !hit().is(RequestRole.CONFIRMS))
+                .findFirst()
+                .map(step -> "sent " + step.text() + " to settle its input, and ")
+                .orElse("");
+        return driedUp.stream()
+                .filter(input -> input.isOfInstance() == hit().isOfInstance())
+                .findFirst()
+                .map(input ->
+                        "after the fault, " + subject() + " " + confirmation + "never got the earlier messages of "
+                                + input.source().kind() + " " + input.source().name() + " again, nor any new message");
+    }
+
+    /** {@return a fact that completes the history's account of a doubled effect} */
+    public synchronized Optional<String> factOfDoubledWork() {
+        return fault.hit()
+                .filter(known ->
+                        hit().is(RequestRole.CONFIRMS) && earlier().stream().anyMatch(Step::isEffect))
+                .map(known -> "the effects before " + hit().text()
+                        + " stay, even if this request fails or its transaction is aborted");
+    }
+
     private Optional<String> surplus(OptionalInt usualCount) {
         return !hit().isEffect() && usualCount.isPresent() && momentCount > usualCount.getAsInt()
-                ? Optional.of("the servers have served " + momentCount + " such requests, but only "
-                        + usualCount.getAsInt() + " without faults")
+                ? Optional.of(
+                        "the servers have served " + momentCount + " such requests, but only " + usualCount.getAsInt()
+                                + " without faults, as if a retry had repeated a request that took effect all the same")
                 : Optional.empty();
     }
 
