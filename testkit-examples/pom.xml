@@ -84,6 +84,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
+      <version>${spring.amqp.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
       <version>${spring.version}</version>
@@ -201,6 +207,12 @@
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-data-redis</artifactId>
           <version>${spring.boot.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-rabbitmq</artifactId>
+          <version>${spring.boot.version}</version>
+          <scope>test</scope>
         </dependency>
       </dependencies>
     </profile>

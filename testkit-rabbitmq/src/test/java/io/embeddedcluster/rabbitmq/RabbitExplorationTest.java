@@ -12,7 +12,10 @@ import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,54 @@ class RabbitExplorationTest {
                             instance.properties().getProperty("rabbitmq.nodes"), "orders", shipped.by(instance)));
             world.await().until("the order is shipped", () -> shipped.count() > 0);
             shipped.check().atLeastOnce("orders");
+        }
+    }
+
+    /** An application that makes a parcel of each order, and takes any answer for a confirm. */
+    private static final class CarelessPacker {
+
+        static CountDownLatch start(Connection connection) throws IOException {
+            CountDownLatch answer = new CountDownLatch(1);
+            Channel output = connection.createChannel();
+            output.confirmSelect();
+            output.addConfirmListener((tag, multiple) -> answer.countDown(), (tag, multiple) -> answer.countDown());
+            connection
+                    .createChannel()
+                    .basicConsume(
+                            "orders",
+                            true,
+                            (tag, order) -> output.basicPublish("", "parcels", null, order.getBody()),
+                            tag -> {});
+            return answer;
+        }
+    }
+
+    @Test
+    void clientWithRandomNameKeepsItsOwnMoments() {
+        EngineExecutionResults results = run(RandomNameTestCase.class);
+
+        assertThat(failures(results))
+                .singleElement()
+                .asString()
+                .contains("at(\"PUBLISH of queue parcels by any client\").onCall(1).inject(\"nack\");");
+    }
+
+    @EmbeddedRabbit(
+            nodes = 1,
+            queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "parcels")})
+    static class RandomNameTestCase {
+
+        @ExploreTest(except = {"lose-", "close", "late", "outage", "restart", "block", "MESSAGE"})
+        void test(RabbitCluster rabbit, ConnectionFactory factory, Channel shop) throws Exception {
+            assertThat(Clients.confirmed(shop, "orders", "a coat")).isTrue();
+
+            try (Connection packer =
+                    factory.newConnection(UUID.randomUUID().toString().replaceAll("\\d", "x"))) {
+                CountDownLatch answer = CarelessPacker.start(packer);
+                rabbit.await().until("the packer has an answer", () -> answer.getCount() == 0);
+            }
+
+            assertThat(rabbit.messages("parcels")).containsExactly("a coat");
         }
     }
 }

@@ -54,6 +54,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
 
     private final Moments moments;
     private final Map<String, Tally> bySubject = new LinkedHashMap<>();
+    private final Map<String, Tally> ofAnyClient = new LinkedHashMap<>();
     private final Map<String, Tally> wide = new LinkedHashMap<>();
     private final Map<String, Tally> widest = new LinkedHashMap<>();
     private final Map<String, List<Hazard>> hazards = new HashMap<>();
@@ -92,6 +93,10 @@ public final class Census implements Moments.Listener, AutoCloseable {
                 .map(occurrence::name)
                 .distinct()
                 .forEach(name -> count(bySubject, name, occurrence));
+        occurrence.subjects().stream()
+                .map(occurrence::nameForAnyClient)
+                .distinct()
+                .forEach(name -> count(ofAnyClient, name, occurrence));
         count(wide, occurrence.wideName(), occurrence);
         count(widest, occurrence.widestName(), occurrence);
         if (occurrence.isEffect()) {
@@ -184,7 +189,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
         Map<ClusterParts, List<Hazard>> ofRequests =
                 moments.members().stream().collect(Collectors.toMap(member -> member, Hazards::ofRequests));
         synchronized (this) {
-            Stream.of(bySubject, wide, widest)
+            Stream.of(bySubject, ofAnyClient, wide, widest)
                     .forEach(tallies -> tallies.forEach((name, tally) -> hazards.put(
                             name,
                             tally.first
@@ -221,7 +226,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
     }
 
     private synchronized int answerCount(String moment) {
-        return Stream.of(widest, wide, bySubject)
+        return Stream.of(widest, wide, ofAnyClient, bySubject)
                 .map(tallies -> tallies.get(moment))
                 .filter(Objects::nonNull)
                 .mapToInt(tally -> tally.counts.getOrDefault(Hazard.Side.AFTER, 0))
@@ -257,18 +262,29 @@ public final class Census implements Moments.Listener, AutoCloseable {
                                 .wideName()
                                 .equals(name))
                         .toList();
-                if (!exact.isEmpty()
-                        && exact.size() <= MOST_SUBJECTS
-                        && other.bySubject.keySet().containsAll(exact)) {
+                List<String> withoutClient = exact.stream()
+                        .map(each -> Objects.requireNonNull(bySubject.get(each)).first)
+                        .flatMap(first -> first.subjects().stream().map(first::nameForAnyClient))
+                        .distinct()
+                        .toList();
+                if (areShared(exact, other.bySubject)) {
                     exact.forEach(each -> add(shared, each, bySubject, other.bySubject));
                 } else if (other.wide.containsKey(name)) {
                     add(shared, name, wide, other.wide);
+                } else if (areShared(withoutClient, other.ofAnyClient)) {
+                    withoutClient.forEach(each -> add(shared, each, ofAnyClient, other.ofAnyClient));
                 } else {
                     add(shared, tally.first.widestName(), widest, other.widest);
                 }
             }
         });
         return List.copyOf(shared.values());
+    }
+
+    private static boolean areShared(List<String> names, Map<String, Tally> others) {
+        return !names.isEmpty()
+                && names.size() <= MOST_SUBJECTS
+                && others.keySet().containsAll(names);
     }
 
     /** {@return the ids of the clients with which the test seems to read the output of the application: they receive only what is no input} */
@@ -293,7 +309,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
 
     private void add(Map<String, Moment> shared, String name, Map<String, Tally> own, Map<String, Tally> others) {
         Tally tally = own.get(name);
-        if (tally != null && !(own == bySubject && isReadingOfTest(tally.first))) {
+        if (tally != null && !((own == bySubject || own == ofAnyClient) && isReadingOfTest(tally.first))) {
             Map<Hazard.Side, Integer> counts = new EnumMap<>(tally.counts);
             Optional.ofNullable(others.get(name))
                     .ifPresent(other -> counts.replaceAll(

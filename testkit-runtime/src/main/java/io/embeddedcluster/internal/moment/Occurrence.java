@@ -28,9 +28,9 @@ record Occurrence(
         Hazard.Side side,
         Optional<Instance> instance) {
 
-    /** The parts of a name that differ between two runs: UUIDs, long hexadecimal numbers, and decimal numbers. */
+    /** The parts of a name that differ between two runs: UUIDs, hash codes, long hexadecimal numbers, and decimal numbers. */
     private static final Pattern GENERATED = Pattern.compile(
-            "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?=\\p{XDigit}*\\d)\\p{XDigit}{8,}|\\d+");
+            "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?<=[#@])\\p{XDigit}{4,8}\\b|(?=\\p{XDigit}*\\d)\\p{XDigit}{8,}|\\d+");
 
     private static final int MOST_SUBJECTS = 8;
     private static final int MOST_NAME_CHARS = 80;
@@ -55,9 +55,17 @@ record Occurrence(
 
     /** {@return the name of the moment with one subject} */
     String name(RequestSubject subject) {
+        return withSubject(subject) + actor();
+    }
+
+    /** {@return the name of the moment with one subject and any client id} */
+    String nameForAnyClient(RequestSubject subject) {
+        return instance.isPresent() ? name(subject) : withSubject(subject) + " by any client";
+    }
+
+    private String withSubject(RequestSubject subject) {
         return request.api()
-                + (isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + general(subject.name()))
-                + actor();
+                + (isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + general(subject.name()));
     }
 
     /** {@return the name of the moment with any subject} */
@@ -74,7 +82,9 @@ record Occurrence(
         return moment.startsWith(request.api())
                 && (moment.equals(widestName())
                         || moment.equals(wideName())
-                        || subjects().stream().map(this::name).anyMatch(moment::equals));
+                        || subjects().stream()
+                                .anyMatch(subject ->
+                                        moment.equals(name(subject)) || moment.equals(nameForAnyClient(subject))));
     }
 
     /** Each run can give the work to another instance, so the name has only the application. */
