@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
 
 /**
  * Measures each row with each peer. The peers take turns, so that a busy machine slows all of them down equally. The README of this module
@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
  *
  * <p>System properties, all optional: {@code benchmark.rows} and {@code benchmark.peers} contain names, separated by commas.
  * {@code benchmark.rounds} is at least 1, and 9 by default. {@code benchmark.classes} is a class path that comes before the testkit's jar.
- * With {@code benchmark.rabbitmq}, only the peers for RabbitMQ run, and the README gets their table if no other property is set.
+ * {@code benchmark.tables} selects whole {@linkplain Table tables}, which the README gets if no other property is set.
  */
 public final class Benchmark {
 
-    private static final String ONLY_RABBIT = "benchmark.rabbitmq";
+    private static final String TABLES = "benchmark.tables";
     private static final String DEFAULT_ROUNDS = "9";
 
     /** If a peer has spent this time on a row, it gets no further round. A slow row already repeats its work within one JVM. */
@@ -37,11 +37,12 @@ public final class Benchmark {
     private static final Duration STAGGER = Duration.ofSeconds(8);
 
     private final FreshJvm jvm;
-    private final Results results = new Results();
+    private final Map<Table, Results> results = new EnumMap<>(Table.class);
     private final Map<Cell, Duration> spent = new ConcurrentHashMap<>();
 
-    private Benchmark(FreshJvm jvm) {
+    private Benchmark(FreshJvm jvm, List<Table> tables) {
         this.jvm = jvm;
+        tables.forEach(table -> results.put(table, new Results()));
     }
 
     /** Runs the benchmark. The argument is the directory of this module. */
@@ -57,12 +58,9 @@ public final class Benchmark {
     private static void run(Path module) throws Exception {
         List<Row> rows = selected("benchmark.rows", Row.values());
         List<Peer> peers = selected("benchmark.peers", Peer.values());
-        Set<String> choices = choices();
-        if (choices.contains(ONLY_RABBIT)) {
-            peers.removeIf(peer -> !peer.size().hasQueues());
-        }
+        List<Table> tables = selected(TABLES, Table.values());
         int rounds = rounds();
-        Benchmark benchmark = new Benchmark(new FreshJvm(module.resolve("peers/target"), classes()));
+        Benchmark benchmark = new Benchmark(new FreshJvm(module.resolve("peers/target"), classes()), tables);
         for (int round = 0; round < rounds; round++) {
             for (Row row : rows) {
                 List<Peer> due = peers.stream()
@@ -72,18 +70,20 @@ public final class Benchmark {
                 Collections.rotate(peers, 1); // no peer is always the first
             }
         }
-        if (choices.isEmpty()) {
-            new Readme(module).write(benchmark.results);
-        } else if (choices.equals(Set.of(ONLY_RABBIT))) {
-            new Readme(module).writeRabbit(benchmark.results);
-        } else {
-            System.out.println(MarkdownTable.of(benchmark.results, Set.of(Peer.Protocol.values())));
+        for (Map.Entry<Table, Results> table : benchmark.results.entrySet()) {
+            if (areTablesWhole()) {
+                new Readme(module).write(table.getKey(), table.getValue());
+            } else {
+                System.out.println(MarkdownTable.of(table.getValue()));
+            }
         }
     }
 
     private boolean isDue(Row row, Peer peer) {
         Duration before = spent.get(new Cell(row, peer));
-        return row.isFor(peer) && (before == null || (!row.isSteady() && before.compareTo(ENOUGH) < 0));
+        return results.containsKey(Table.of(row, peer))
+                && row.isFor(peer)
+                && (before == null || (!row.isSteady() && before.compareTo(ENOUGH) < 0));
     }
 
     private void measure(Row row, List<Peer> peers) throws Exception {
@@ -110,7 +110,7 @@ public final class Benchmark {
         long begin = System.nanoTime();
         try {
             for (Figure figure : jvm.measure(row, peer)) {
-                results.add(row, peer, figure);
+                Objects.requireNonNull(results.get(Table.of(row, peer))).add(row, peer, figure);
                 System.err.println(row + ", " + peer + ": " + figure.title() + ": " + figure.value() + " "
                         + figure.unit().symbol());
             }
@@ -120,11 +120,10 @@ public final class Benchmark {
         spent.merge(new Cell(row, peer), Duration.ofNanos(System.nanoTime() - begin), Duration::plus);
     }
 
-    /** {@return the properties that narrow or change this run} */
-    private static Set<String> choices() {
+    /** {@return whether each selected table has all its rows, peers and rounds, so that it can be published} */
+    private static boolean areTablesWhole() {
         return System.getProperties().stringPropertyNames().stream()
-                .filter(name -> name.startsWith("benchmark."))
-                .collect(Collectors.toSet());
+                .noneMatch(name -> name.startsWith("benchmark.") && !name.equals(TABLES));
     }
 
     private static <T> List<T> selected(String property, T[] all) {

@@ -7,19 +7,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the results as Markdown: one table for each protocol. */
 final class MarkdownTable {
 
     private MarkdownTable() {}
 
-    static String of(Results results, Set<Protocol> protocols) {
-        return protocols.stream()
-                .sorted()
+    static String of(Results results) {
+        return Stream.of(Protocol.values())
                 .map(protocol -> of(results, peer -> peer.size().protocol() == protocol))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining("\n"));

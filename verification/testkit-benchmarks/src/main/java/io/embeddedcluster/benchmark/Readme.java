@@ -1,23 +1,18 @@
 package io.embeddedcluster.benchmark;
 
 import io.embeddedcluster.benchmark.peer.Peer;
-import io.embeddedcluster.benchmark.peer.Peer.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.EnumSet;
 import java.util.IntSummaryStatistics;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.Set;
 
 /** The README of this module. The results are between markers, and there is a plot next to the page. */
 final class Readme {
-
-    private static final String RESULTS = "results";
 
     /** The lines that the README of the project shows, in its own words. */
     static final Map<String, String> SPEED = Map.of(
@@ -33,37 +28,29 @@ final class Readme {
         this.module = module;
     }
 
-    /** Replaces all results on the page. */
-    void write(Results results) throws IOException {
-        Files.writeString(module.resolve("results.svg"), Plot.of(results));
+    /** Replaces one table on the page. */
+    void write(Table table, Results results) throws IOException {
+        String picture = "";
+        if (table == Table.RESULTS) {
+            Files.writeString(module.resolve("results.svg"), Plot.of(results));
+            replace(module.resolve("../../README.md"), table, speed(results));
+            picture = "![How many times better the testkit is](results.svg)\n\n";
+        }
+        IntSummaryStatistics counts = results.counts();
         replace(
                 module.resolve("README.md"),
-                RESULTS,
-                tables(
-                        results,
-                        EnumSet.complementOf(EnumSet.of(Protocol.AMQP)),
-                        "![How many times better the testkit is](results.svg)\n\n"));
-        replace(module.resolve("../../README.md"), RESULTS, speed(results));
-        writeRabbit(results);
-    }
-
-    /** Replaces the results for RabbitMQ, which have their own date. */
-    void writeRabbit(Results results) throws IOException {
-        replace(module.resolve("README.md"), "rabbitmq", tables(results, EnumSet.of(Protocol.AMQP), ""));
-    }
-
-    private static String tables(Results results, Set<Protocol> protocols, String picture) {
-        IntSummaryStatistics counts = results.counts(protocols);
-        return String.format(
-                Locale.ROOT,
-                "Measured on %s, with %d cores and JDK %s.%nEach value is the median of %d to %d JVMs.%nIf a measurement takes long, it gets fewer JVMs.%n%n%s%s",
-                LocalDate.now(ZoneOffset.UTC),
-                Runtime.getRuntime().availableProcessors(),
-                Runtime.version().feature(),
-                counts.getMin(),
-                counts.getMax(),
-                picture,
-                MarkdownTable.of(results, protocols));
+                table,
+                String.format(
+                        Locale.ROOT,
+                        "Measured on %s, with %d cores and JDK %s.%nEach value is the median of %s JVMs.%n%n%s%s",
+                        LocalDate.now(ZoneOffset.UTC),
+                        Runtime.getRuntime().availableProcessors(),
+                        Runtime.version().feature(),
+                        counts.getMin() == counts.getMax()
+                                ? counts.getMin()
+                                : counts.getMin() + " to " + counts.getMax(),
+                        picture,
+                        MarkdownTable.of(results)));
     }
 
     private static String speed(Results results) {
@@ -82,7 +69,7 @@ final class Readme {
         return table.toString();
     }
 
-    private static void replace(Path page, String marker, String results) throws IOException {
+    private static void replace(Path page, Table marker, String results) throws IOException {
         String text = Files.readString(page);
         String begin = "<!-- " + marker + " -->\n";
         Files.writeString(

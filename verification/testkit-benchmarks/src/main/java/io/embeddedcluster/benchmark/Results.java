@@ -1,7 +1,6 @@
 package io.embeddedcluster.benchmark;
 
 import io.embeddedcluster.benchmark.peer.Peer;
-import io.embeddedcluster.benchmark.peer.Peer.Protocol;
 import io.embeddedcluster.benchmark.row.Figure;
 import io.embeddedcluster.benchmark.row.Row;
 import io.embeddedcluster.benchmark.row.Unit;
@@ -13,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.Set;
 
 /** The measured values, line by line. */
 final class Results {
@@ -32,12 +30,11 @@ final class Results {
         return lines.values();
     }
 
-    /** {@return the number of values of each peer of these protocols in each line} */
-    IntSummaryStatistics counts(Set<Protocol> protocols) {
+    /** {@return the number of values of each peer in each line} */
+    IntSummaryStatistics counts() {
         return lines.values().stream()
-                .flatMap(line -> line.values().entrySet().stream())
-                .filter(cell -> protocols.contains(cell.getKey().size().protocol()))
-                .mapToInt(cell -> cell.getValue().size())
+                .flatMap(line -> line.values().values().stream())
+                .mapToInt(List::size)
                 .summaryStatistics();
     }
 

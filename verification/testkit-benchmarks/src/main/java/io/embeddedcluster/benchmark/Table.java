@@ -1,0 +1,26 @@
+package io.embeddedcluster.benchmark;
+
+import io.embeddedcluster.benchmark.peer.Peer;
+import io.embeddedcluster.benchmark.row.Row;
+import java.util.Locale;
+
+/** The parts of the README that a run can measure and write alone. Each part has its own date. */
+enum Table {
+    RESULTS,
+    RABBITMQ,
+    EXPLORATION;
+
+    /** {@return the table that shows this measurement} */
+    static Table of(Row row, Peer peer) {
+        if (row == Row.EXPLORED_RUN) {
+            return EXPLORATION;
+        }
+        return peer.size().hasQueues() ? RABBITMQ : RESULTS;
+    }
+
+    /** {@return the name in the option and in the markers of the page} */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
