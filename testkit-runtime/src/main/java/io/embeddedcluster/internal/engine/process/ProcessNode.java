@@ -71,8 +71,8 @@ public abstract class ProcessNode implements NodeProgram {
         if (startsWithOtherServers()) {
             host.network().listen(this::accept);
         }
-        process.start(whenDead);
-        probe();
+        // An earlier probe could reach the process of the last run, whose kill is still under way.
+        process.start(whenDead, () -> host.execute(this::probe));
     }
 
     /** Accepts connections as soon as the process does. Until then, clients and other servers are refused or wait. */

@@ -19,10 +19,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The server processes of one cluster, with the nodes in front of them. Threading: any thread but an event loop. */
 public final class ProcessNodes implements AutoCloseable {
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(ProcessNodes.class);
     private static final DiskPolicy NO_DISK = new DiskPolicy(DiskSpace.unlimited(), false);
 
     private final ChildProcesses children;
@@ -101,6 +104,7 @@ public final class ProcessNodes implements AutoCloseable {
     /** Ends the node of a process that has ended without an order. */
     public void died(NodeName name, String reason) {
         live.journal().record(name.value(), "process-ended", reason);
+        LOGGER.warn("{}; its last lines:\n{}", reason, process(name).lastLines());
         NodeSlot<?> slot = live.slot(name.value());
         if (slot.isRunning()) {
             slot.kill();

@@ -52,8 +52,9 @@ public final class ServerProcess {
      * Starts the process.
      *
      * @param whenDead receives the reason if the process ends without an order
+     * @param whenStarted runs when the process before this one is dead, and this process exists
      */
-    void start(Consumer<String> whenDead) {
+    void start(Consumer<String> whenDead, Runnable whenStarted) {
         processes.execute(() -> {
             try {
                 Files.deleteIfExists(processes.pidFile(name));
@@ -64,6 +65,7 @@ public final class ServerProcess {
                 process = started;
                 whenEnded = whenDead;
                 started.onExit().thenRun(() -> processes.execute(() -> ended(started)));
+                whenStarted.run();
             } catch (IOException e) {
                 whenDead.accept("the process of " + name + " cannot start: " + e.getMessage());
             }
