@@ -33,6 +33,7 @@ class DivergenceTest {
             send $q b & await deliver => deliver c .* b$ => deliver d .* b$
             quorum $q; send $q a b c & await-count $q 3; 2: consume $q x & await deliver; consume $q c; consume $q d; \
             2: close & await-count $q 0 & await deliver => deliver (c 2 .* c|d 1 .* b)$ => deliver d 2 .* b$
+            exchange $x headers; classic $q; bind $q $x k {i=1}; confirm; publish $x k a {headers={i=2,i=1}} & await ack; get $q => get-ok => get-empty
             """)
     void serversDiffer(String text, String ofReal, String ofOurs, Oracle oracle) {
         Script script = new Script(text);

@@ -272,6 +272,7 @@ public final class QueueState {
         while (ready.count() > 0) {
             remove(ready.take(), Removal.PURGED);
         }
+        ready.purged();
         return count;
     }
 

@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class QuorumOrder extends ReadyMessages {
 
     private static final int MOST_NORMAL_PRIORITY = 4;
-    private static final int HIGH_IN_A_ROW = 2;
+    private static final int TURN_OF_NORMAL = 2;
 
     private final Deque<Stored> returned = new ArrayDeque<>();
     private final Deque<Stored> high = new ArrayDeque<>();
     private final Deque<Stored> normal = new ArrayDeque<>();
-    private int highCount;
+
+    /** Goes round with each message that leaves for the first time, whatever its priority. */
+    private int turn;
 
     @Override
     Deque<Stored> laneOf(Stored stored) {
@@ -43,7 +45,7 @@ final class QuorumOrder extends ReadyMessages {
         if (high.isEmpty() || normal.isEmpty()) {
             return high.isEmpty() ? normal : high;
         }
-        return highCount >= HIGH_IN_A_ROW
+        return turn >= TURN_OF_NORMAL
                         && normal.getFirst().position() < high.getFirst().position()
                 ? normal
                 : high;
@@ -58,10 +60,15 @@ final class QuorumOrder extends ReadyMessages {
     @Override
     Stored removeNext() {
         Deque<Stored> lane = nextLane();
-        if (returned.isEmpty() && !high.isEmpty() && !normal.isEmpty()) {
-            highCount = highCount >= HIGH_IN_A_ROW ? 0 : highCount + 1;
+        if (returned.isEmpty()) {
+            turn = turn >= TURN_OF_NORMAL ? 0 : turn + 1;
         }
         return lane.removeFirst();
+    }
+
+    @Override
+    void purged() {
+        turn = 0;
     }
 
     @Override
@@ -70,7 +77,7 @@ final class QuorumOrder extends ReadyMessages {
         copy.returned.addAll(returned);
         copy.high.addAll(high);
         copy.normal.addAll(normal);
-        copy.highCount = highCount;
+        copy.turn = turn;
         List<Stored> all = new ArrayList<>();
         while (copy.next() != null) {
             all.add(copy.removeNext());
@@ -82,7 +89,7 @@ final class QuorumOrder extends ReadyMessages {
         out.list(returned, Stored::write)
                 .list(high, Stored::write)
                 .list(normal, Stored::write)
-                .int32(highCount);
+                .int32(turn);
     }
 
     static QuorumOrder read(FieldReader in) {
@@ -90,7 +97,7 @@ final class QuorumOrder extends ReadyMessages {
         in.list(Stored::read).forEach(order::giveBack);
         in.list(Stored::read).forEach(order::add);
         in.list(Stored::read).forEach(order::add);
-        order.highCount = in.int32();
+        order.turn = in.int32();
         return order;
     }
 }

@@ -44,6 +44,9 @@ abstract sealed class ReadyMessages permits ClassicOrder, QuorumOrder {
         return stored;
     }
 
+    /** A purge has taken all messages. */
+    void purged() {}
+
     abstract Deque<Stored> laneOf(Stored stored);
 
     abstract void putBack(Stored stored);
