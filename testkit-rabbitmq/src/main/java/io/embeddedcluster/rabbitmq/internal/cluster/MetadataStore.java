@@ -14,9 +14,11 @@ import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,10 @@ public final class MetadataStore implements StateMachine {
     private final Topology topology = new Topology();
     private final Map<Integer, Mark> marks = new TreeMap<>();
     private final Deque<Open> open = new ArrayDeque<>();
+
+    /** The changes of followers that have come before this node could lead. Followers know their leader a moment before the leader serves. */
+    private final List<ByteBuffer> early = new ArrayList<>();
+
     private @Nullable RaftNode raft;
     private Runnable whenChanged = () -> {};
     private long lastNumber;
@@ -70,7 +76,11 @@ public final class MetadataStore implements StateMachine {
     public void start(RaftMembers members, List<Integer> nodes, Runnable listener) {
         whenChanged = listener;
         RaftNode member = members.start(GROUP, nodes, this);
-        member.onApplicationMessage((sender, entry) -> member.propose(entry));
+        member.onApplicationMessage((sender, entry) -> {
+            if (!member.propose(entry) && early.size() < MOST_OPEN_CHANGES) {
+                early.add(entry);
+            }
+        });
         raft = member;
     }
 
@@ -129,7 +139,11 @@ public final class MetadataStore implements StateMachine {
 
     @Override
     public void roleChanged(RaftRole role, long term, @Nullable NodeName leader) {
-        host.execute(() -> open.forEach(this::send));
+        host.execute(() -> {
+            early.forEach(Objects.requireNonNull(raft)::propose);
+            early.clear();
+            open.forEach(this::send);
+        });
     }
 
     @Override
