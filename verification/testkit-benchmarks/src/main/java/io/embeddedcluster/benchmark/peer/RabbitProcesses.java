@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,14 @@ import java.util.UUID;
 final class RabbitProcesses extends ServerProcesses {
 
     private final int mapperPort = freePort();
-    private final String cookie = UUID.randomUUID().toString();
 
-    private RabbitProcesses() throws IOException {}
+    /** A node starts a second Erlang to find its cluster, which reads the cookie only from this file. */
+    private RabbitProcesses() throws IOException {
+        Files.setPosixFilePermissions(
+                Files.writeString(
+                        directory.resolve(".erlang.cookie"), UUID.randomUUID().toString()),
+                PosixFilePermissions.fromString("r--------"));
+    }
 
     /** Starts all nodes at once. A node listens for clients only after it has joined the cluster. */
     static Servers start(int nodeCount) throws Exception {
@@ -49,8 +55,7 @@ final class RabbitProcesses extends ServerProcesses {
         builder.environment()
                 .putAll(Map.of(
                         "HOME", directory.toString(),
-                        "ERL_AFLAGS",
-                                "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1} -setcookie " + cookie,
+                        "ERL_AFLAGS", "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
                         "ERL_EPMD_PORT", Integer.toString(mapperPort),
                         "RABBITMQ_ALLOW_INPUT", "true", // otherwise the script runs Erlang as its child
                         "RABBITMQ_NODENAME", name(number),
