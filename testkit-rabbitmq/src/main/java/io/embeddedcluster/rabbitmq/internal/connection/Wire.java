@@ -14,6 +14,7 @@ final class Wire {
     private final FrameWriter frames = new FrameWriter();
     private int frameMaxBytes = RabbitConfig.LEAST_FRAME_BYTES;
     private boolean hasSent;
+    private boolean hasBeaten;
 
     Wire(Host host, Stream stream) {
         this.host = host;
@@ -43,12 +44,13 @@ final class Wire {
         hasSent = true;
     }
 
-    /** Sends a heartbeat, unless a method has left since the last call. */
+    /** Sends a heartbeat, unless a method has left since the last call. As in RabbitMQ, the first call always sends one. */
     void beat() {
-        if (!hasSent) {
+        if (!hasSent || !hasBeaten) {
             flushLater();
             frames.heartbeat();
         }
+        hasBeaten = true;
         hasSent = false;
     }
 
