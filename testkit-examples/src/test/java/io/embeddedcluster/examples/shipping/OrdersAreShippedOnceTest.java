@@ -53,7 +53,7 @@ class OrdersAreShippedOnceTest {
             shop.send(new ProducerRecord<>("orders", order, order));
             placed.add(order);
             orders.add(order);
-            Thread.sleep(20);
+            Thread.sleep(orders.size()); // ever slower, so that a long storm leaves no long backlog
         }
         orders.forEach(order -> shop.send(new ProducerRecord<>("orders", order, order))); // each customer clicks again
         shop.flush();
