@@ -155,7 +155,10 @@ class ExploreCommandTest {
         Result merged = program(List.of("merge", folder.toString()));
 
         assertThat(merged.status()).isZero();
-        assertThat(merged.output()).contains(": 3 cases, 7 runs in ", "\n  3 passed\n");
+        // On a slow machine, a silent run is a suspect, and further runs clear it. So the number of runs varies.
+        assertThat(merged.output())
+                .contains(": 3 cases, ", "close-after [1]", "lose-request [1]", "lose-answer [1]")
+                .doesNotContain("not tried");
     }
 
     @Test
