@@ -17,6 +17,9 @@ public final class CauseCheck {
     /** The name of the finding if a cause has had no effect. */
     public static final String MISSING = "missing-effect";
 
+    /** The name of the anomaly of an effect that has happened too often. */
+    public static final String DOUBLED = "doubled-effect";
+
     private final EffectQuery query;
     private final Map<String, List<Cause>> causes = new LinkedHashMap<>();
     private final Map<String, List<ReportedEffect>> effects = new LinkedHashMap<>();
@@ -136,7 +139,7 @@ public final class CauseCheck {
             String reason =
                     present.isEmpty() ? "" : ": " + present.get(0).whyTwice().get();
             add(
-                    "doubled-effect",
+                    DOUBLED,
                     Finding.Status.BROKEN,
                     had(name) + times + reason,
                     same.get(0).micros(),

@@ -59,7 +59,7 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
         if (Judge.isStall(failure) || anomaly.equals(CauseCheck.MISSING)) {
             factsOfServers().filter(fact -> !cause.contains(fact)).forEach(facts::add);
             facts.addAll(trail.factsOfUndoneWork());
-        } else if (anomaly.equals("doubled-effect")) {
+        } else if (anomaly.equals(CauseCheck.DOUBLED)) {
             trail.factOfDoubledWork().ifPresent(facts::add);
         }
         return String.join("; ", facts);

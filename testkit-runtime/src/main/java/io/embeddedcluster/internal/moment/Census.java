@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.hazard.Hazard;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -89,14 +91,8 @@ public final class Census implements Moments.Listener, AutoCloseable {
         if (stepCount > MOST_STEPS) {
             return Optional.empty();
         }
-        occurrence.subjects().stream()
-                .map(occurrence::name)
-                .distinct()
-                .forEach(name -> count(bySubject, name, occurrence));
-        occurrence.subjects().stream()
-                .map(occurrence::nameForAnyClient)
-                .distinct()
-                .forEach(name -> count(ofAnyClient, name, occurrence));
+        countEachSubject(bySubject, occurrence::name, occurrence);
+        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence);
         count(wide, occurrence.wideName(), occurrence);
         count(widest, occurrence.widestName(), occurrence);
         if (occurrence.isEffect()) {
@@ -171,6 +167,11 @@ public final class Census implements Moments.Listener, AutoCloseable {
         occurrence.subjects().stream()
                 .limit(Math.max(0, MOST_NAMES - names.size()))
                 .forEach(subject -> names.add(subject.name()));
+    }
+
+    private static void countEachSubject(
+            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence) {
+        occurrence.subjects().stream().map(naming).distinct().forEach(name -> count(tallies, name, occurrence));
     }
 
     private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence) {
