@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,17 @@ class ExploreCommandTest {
     @TempDir
     private Path folder;
 
-    private record Result(int status, String output) {}
+    private record Result(int status, String output) {
+
+        int runCount() {
+            return Integer.parseInt(Pattern.compile("(\\d+) runs in ")
+                    .matcher(output)
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1));
+        }
+    }
 
     /** The test of a user. It sends its first argument to Redis until it gets an answer, and compares the answer. */
     static final class Program {
@@ -145,20 +156,21 @@ class ExploreCommandTest {
 
     @Test
     void mergeJoinsTheShardsAndMissesALostShard() throws Exception {
-        assertThat(explore("SADD cart coat", "retries", "--shard", "1/2").status())
-                .isZero();
+        Result first = explore("SADD cart coat", "retries", "--shard", "1/2");
+        assertThat(first.status()).isZero();
         assertThat(program(List.of("merge", folder.toString())).output())
                 .contains("has the shards [1/2] (expected: each shard from 1/2 to 2/2 once)");
-        assertThat(explore("SADD cart coat", "retries", "--shard", "2/2").status())
-                .isZero();
+        Result second = explore("SADD cart coat", "retries", "--shard", "2/2");
+        assertThat(second.status()).isZero();
 
         Result merged = program(List.of("merge", folder.toString()));
 
         assertThat(merged.status()).isZero();
         // On a slow machine, a silent run is a suspect, and further runs clear it. So the number of runs varies.
         assertThat(merged.output())
-                .contains(": 3 cases, ", "close-after [1]", "lose-request [1]", "lose-answer [1]")
-                .doesNotContain("not tried");
+                .contains(": 3 cases, " + (first.runCount() + second.runCount()) + " runs in ")
+                .contains("close-after [1]", "lose-request [1]", "lose-answer [1]")
+                .doesNotContain("not tried", "not reached");
     }
 
     @Test
