@@ -17,13 +17,18 @@ import org.jspecify.annotations.Nullable;
  * The configs of one broker at one moment: the configs that are set, and defaults for all others. {@link DynamicBrokerConfig} has the
  * current ones.
  *
- * <p>Names, types and ranges are Apache Kafka's. So are the defaults, except for {@code sasl.enabled.mechanisms} (GSSAPI in Kafka) and ten
+ * <p>Names, types and ranges are Apache Kafka's. So are the defaults, except for {@code sasl.enabled.mechanisms} (GSSAPI in Kafka) and 15
  * configs that decide how fast a cluster notices and repairs something:
  * <ul>
  *   <li>{@code add.partitions.to.txn.retry.backoff.ms} (20 in Kafka)
  *   <li>{@code group.consumer.assignment.interval.ms} (1,000 in Kafka)
  *   <li>{@code group.consumer.heartbeat.interval.ms} (5,000 in Kafka)
  *   <li>{@code group.initial.rebalance.delay.ms} (3,000 in Kafka)
+ *   <li>{@code group.share.assignment.interval.ms} (1,000 in Kafka)
+ *   <li>{@code group.share.heartbeat.interval.ms} (5,000 in Kafka)
+ *   <li>{@code group.streams.assignment.interval.ms} (1,000 in Kafka)
+ *   <li>{@code group.streams.heartbeat.interval.ms} (5,000 in Kafka)
+ *   <li>{@code group.streams.initial.rebalance.delay.ms} (3,000 in Kafka)
  *   <li>{@code leader.imbalance.check.interval.seconds} (300 in Kafka, which does not allow 0)
  *   <li>{@code replica.lag.time.max.ms} (30,000 in Kafka)
  *   <li>{@code transaction.abort.timed.out.transaction.cleanup.interval.ms} (10,000 in Kafka)

@@ -32,6 +32,8 @@ final class BrokerConfigDefinitions {
         replication(all);
         log(all);
         coordinators(all);
+        shareGroups(all);
+        streamsGroups(all);
         return all.byName();
     }
 
@@ -180,5 +182,57 @@ final class BrokerConfigDefinitions {
         all.add("transaction.state.log.segment.bytes", ConfigType.INT, "104857600", atLeast(1));
         all.add("transaction.version", ConfigType.INT, "2", between(0, 2));
         all.add("transactional.id.expiration.ms", ConfigType.INT, "604800000", atLeast(1));
+    }
+
+    private static void shareGroups(ConfigDefinitions all) {
+        all.add("errors.deadletterqueue.auto.create.topics.enable", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
+        all.add("errors.deadletterqueue.topic.name.prefix", ConfigType.STRING, "dlq.", ConfigRule.NONE);
+        all.add("group.share.assignment.interval.ms", ConfigType.INT, "0", atLeast(0));
+        all.add("group.share.delivery.count.limit", ConfigType.INT, "5", between(2, 10));
+        all.add("group.share.heartbeat.interval.ms", ConfigType.INT, "100", atLeast(1));
+        all.add("group.share.max.assignment.interval.ms", ConfigType.INT, "15000", atLeast(0));
+        all.add("group.share.max.delivery.count.limit", ConfigType.INT, "10", between(5, 25));
+        all.add("group.share.max.heartbeat.interval.ms", ConfigType.INT, "15000", atLeast(1));
+        all.add("group.share.max.partition.max.record.locks", ConfigType.INT, "4000", between(2000, 10000));
+        all.add("group.share.max.record.lock.duration.ms", ConfigType.INT, "60000", between(30000, 3600000));
+        all.add("group.share.max.session.timeout.ms", ConfigType.INT, "60000", atLeast(1));
+        all.add("group.share.max.share.sessions", ConfigType.INT, "2000", atLeast(1));
+        all.add("group.share.max.size", ConfigType.INT, "200", between(1, 1000));
+        all.add("group.share.min.assignment.interval.ms", ConfigType.INT, "0", atLeast(0));
+        all.add("group.share.min.delivery.count.limit", ConfigType.INT, "2", between(2, 5));
+        all.add("group.share.min.heartbeat.interval.ms", ConfigType.INT, "5000", atLeast(1));
+        all.add("group.share.min.partition.max.record.locks", ConfigType.INT, "100", between(100, 2000));
+        all.add("group.share.min.record.lock.duration.ms", ConfigType.INT, "15000", between(1000, 30000));
+        all.add("group.share.min.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
+        all.add("group.share.partition.max.record.locks", ConfigType.INT, "2000", between(100, 10000));
+        all.add("group.share.record.lock.duration.ms", ConfigType.INT, "30000", between(1000, 3600000));
+        all.add("group.share.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
+        all.add("share.coordinator.snapshot.update.records.per.snapshot", ConfigType.INT, "500", between(0, 500));
+        all.add("share.coordinator.state.topic.min.isr", ConfigType.SHORT, "2", atLeast(1));
+        all.add(
+                "share.coordinator.state.topic.num.partitions",
+                ConfigType.INT,
+                "50",
+                between(1, BrokerConfig.MAX_PARTITIONS_PER_REQUEST));
+        all.add("share.coordinator.state.topic.replication.factor", ConfigType.SHORT, "3", atLeast(1));
+        all.add("share.coordinator.state.topic.segment.bytes", ConfigType.INT, "104857600", atLeast(1));
+        all.add("share.coordinator.write.timeout.ms", ConfigType.INT, "5000", atLeast(1));
+    }
+
+    private static void streamsGroups(ConfigDefinitions all) {
+        all.add("group.streams.assignment.interval.ms", ConfigType.INT, "0", atLeast(0));
+        all.add("group.streams.heartbeat.interval.ms", ConfigType.INT, "100", atLeast(1));
+        all.add("group.streams.initial.rebalance.delay.ms", ConfigType.INT, "0", atLeast(0));
+        all.add("group.streams.max.assignment.interval.ms", ConfigType.INT, "15000", atLeast(0));
+        all.add("group.streams.max.heartbeat.interval.ms", ConfigType.INT, "15000", atLeast(1));
+        all.add("group.streams.max.session.timeout.ms", ConfigType.INT, "60000", atLeast(1));
+        all.add("group.streams.max.size", ConfigType.INT, "2147483647", atLeast(1));
+        all.add("group.streams.max.standby.replicas", ConfigType.INT, "2", atLeast(0));
+        all.add("group.streams.min.assignment.interval.ms", ConfigType.INT, "0", atLeast(0));
+        all.add("group.streams.min.heartbeat.interval.ms", ConfigType.INT, "5000", atLeast(1));
+        all.add("group.streams.min.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
+        all.add("group.streams.num.standby.replicas", ConfigType.INT, "0", atLeast(0));
+        all.add("group.streams.rack.aware.assignment.tags", ConfigType.LIST, "", ConfigRule.NONE);
+        all.add("group.streams.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
     }
 }

@@ -25,6 +25,8 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
     /** The configs for the numbers of replicas of the coordinators' topics. */
     private static final List<String> OF_COORDINATORS = List.of(
             "offsets.topic.replication.factor",
+            "share.coordinator.state.topic.replication.factor",
+            "share.coordinator.state.topic.min.isr",
             "transaction.state.log.replication.factor",
             "transaction.state.log.min.isr");
 

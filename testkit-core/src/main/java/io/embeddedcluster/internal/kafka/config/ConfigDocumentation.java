@@ -19,7 +19,11 @@ public final class ConfigDocumentation {
     public static String of(String name) {
         String topicConfig = BrokerSynonym.topicConfigOf(name);
         String text = Texts.ALL.getProperty(name);
-        if (text == null) {
+        if (text == null && name.startsWith("group.")) {
+            String groupConfig = name.replaceFirst("group\\.(\\w+)(\\.min|\\.max)?", "$1");
+            String role = name.endsWith(groupConfig) ? "default" : name.contains(".min.") ? "minimum" : "maximum";
+            text = "The " + role + " of " + groupConfig + " for groups. " + of(groupConfig);
+        } else if (text == null) {
             text = "The default of " + topicConfig + " for topics. "
                     + Objects.requireNonNull(Texts.ALL.getProperty(topicConfig), () -> "no text for " + name);
         }

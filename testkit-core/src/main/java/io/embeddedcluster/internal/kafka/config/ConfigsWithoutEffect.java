@@ -46,7 +46,7 @@ final class ConfigsWithoutEffect {
                 "remote.copy.lag.ms",
                 "remote.log.copy.disable",
                 "remote.log.delete.on.disable");
-        put(all, "there are no share groups", "errors.deadletterqueue.group.enable");
+
         put(all, "brokers send no requests to a controller", "request.timeout.ms");
         return Collections.unmodifiableSortedMap(all);
     }

@@ -23,6 +23,7 @@ class ObeyedConfigsTest {
             "BrokerConfigDefinitions.java",
             "BrokerSynonym.java",
             "ConfigsWithoutEffect.java",
+            "GroupConfigDefinitions.java",
             "OlderTopicConfigs.java",
             "TopicAutoCreator.java",
             "TopicConfigDefinitions.java");
@@ -37,12 +38,18 @@ class ObeyedConfigsTest {
                         .isNotEqualTo(ConfigsWithoutEffect.REASONS.containsKey(name)));
     }
 
-    /** Some broker configs are defaults of topic configs. */
+    @Test
+    void aGroupConfigIsObeyed() {
+        assertThat(GroupConfigDefinitions.BY_NAME.keySet()).allMatch(this::isRead, "is read");
+    }
+
+    /** Some broker configs are defaults of topic configs or group configs. */
     @Test
     void aBrokerConfigIsObeyedOrHasAReason() {
         Set<String> ofTopics = synonyms(Set.copyOf(TopicConfigDefinitions.BY_NAME.keySet()));
         Set<String> ownOnes = new TreeSet<>(BrokerConfigDefinitions.BY_NAME.keySet());
         ownOnes.removeAll(ofTopics);
+        ownOnes.removeIf(ObeyedConfigsTest::isDefaultOrBoundOfGroups);
 
         assertThat(BrokerConfigDefinitions.BY_NAME.keySet()).containsAll(ofTopics);
         assertThat(ownOnes)
@@ -63,7 +70,7 @@ class ObeyedConfigsTest {
     void eachConfigIsDocumented() {
         Set<String> names = new TreeSet<>(TopicConfigDefinitions.BY_NAME.keySet());
         names.addAll(BrokerConfigDefinitions.BY_NAME.keySet());
-        names.addAll(Set.of(GroupConfig.SESSION_TIMEOUT, GroupConfig.HEARTBEAT_INTERVAL));
+        names.addAll(GroupConfigDefinitions.BY_NAME.keySet());
 
         assertThat(names)
                 .allSatisfy(name -> assertThat(ConfigDocumentation.of(name)).endsWith("."));
@@ -85,7 +92,14 @@ class ObeyedConfigsTest {
     }
 
     private static boolean isReadForInternalTopics(String name) {
-        return name.startsWith("offsets.topic.") || name.startsWith("transaction.state.log.");
+        return name.startsWith("offsets.topic.")
+                || name.startsWith("transaction.state.log.")
+                || name.startsWith("share.coordinator.state.topic.");
+    }
+
+    private static boolean isDefaultOrBoundOfGroups(String name) {
+        return GroupConfig.definition(name.replaceFirst("group\\.(\\w+)(\\.min|\\.max)?", "$1"))
+                .isPresent();
     }
 
     private static String sources() {

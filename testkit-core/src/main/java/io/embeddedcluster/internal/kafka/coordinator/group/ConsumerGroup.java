@@ -351,6 +351,11 @@ final class ConsumerGroup implements Group {
         return memberId == null && epoch < 0 ? ErrorCode.NONE : fencing().checkEpoch(String.valueOf(memberId), epoch);
     }
 
+    @Override
+    public boolean hasMemberWithEpoch(String memberId) {
+        return state.find(memberId).filter(member -> !member.isClassic()).isPresent();
+    }
+
     private MemberFencing fencing() {
         return new MemberFencing(groupId, state, settings.consumerMaxSize(), image.get());
     }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A group, with the classic protocol or the consumer protocol. */
-sealed interface Group permits ClassicGroup, ConsumerGroup {
+/** A group of any kind. */
+public sealed interface Group permits ClassicGroup, ConsumerGroup, SpecialGroup {
 
     String groupId();
 
@@ -52,6 +52,24 @@ sealed interface Group permits ClassicGroup, ConsumerGroup {
      * @param memberId the member id; null if the client does not claim to be a member
      */
     ErrorCode checkFetch(@Nullable String memberId, int epoch);
+
+    /** {@return whether this member has a member epoch, and not a generation} */
+    default boolean hasMemberWithEpoch(String memberId) {
+        return false;
+    }
+
+    /** {@return whether clients can commit offsets for this kind of group; if they cannot, the group never expires} */
+    default boolean keepsOffsets() {
+        return true;
+    }
+
+    /** The metadata shows that topics have been deleted. */
+    default void topicsDeleted() {}
+
+    /** Deletes the state that the empty group has outside of this log, before the group is deleted. */
+    default void prepareDeletion(Consumer<ErrorCode> answer) {
+        answer.accept(ErrorCode.NONE);
+    }
 
     GroupDescription describe();
 

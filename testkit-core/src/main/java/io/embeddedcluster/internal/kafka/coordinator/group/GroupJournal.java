@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Writes changes of one group's members into the journal, together with the committed offsets. */
-final class GroupJournal {
+public final class GroupJournal {
 
     private static final int MAX_OFFSETS = 10;
 
@@ -26,19 +26,29 @@ final class GroupJournal {
      *
      * @param round the name and the number that the protocol has for this rebalance, such as {@code generation=3}
      */
-    void rebalanced(String round, List<String> clientIds) {
+    public void rebalanced(String round, List<String> clientIds) {
         Map<TopicPartition, CommittedOffset> committed = offsets.committed(groupId);
         String hint =
                 clientIds.isEmpty() || !committed.isEmpty() ? "" : " (consumers begin where auto.offset.reset says)";
         record("group-rebalanced", round + " members=" + clientIds + " committed=" + first(committed) + hint);
     }
 
-    /** @param reason the reason in the client's own words; empty if the client gave none */
-    void left(String clientId, String reason) {
+    /** As above, for a group that commits no offsets. */
+    public void reassigned(String round, List<String> clientIds) {
+        record("group-rebalanced", round + " members=" + clientIds);
+    }
+
+    /**
+     * A member has left.
+     *
+     * @param reason the reason in the client's own words; empty if the client gave none
+     */
+    public void left(String clientId, String reason) {
         record("member-left", "client=" + clientId + (reason.isEmpty() ? "" : " reason=" + reason));
     }
 
-    void expelled(String clientId, String reason) {
+    /** The coordinator has removed a member. */
+    public void expelled(String clientId, String reason) {
         record("member-expelled", "client=" + clientId + " reason=" + reason);
     }
 

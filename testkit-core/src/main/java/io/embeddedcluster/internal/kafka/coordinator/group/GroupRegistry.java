@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.coordinator.group;
 
+import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRecord;
 import io.embeddedcluster.internal.kafka.coordinator.ShardContext;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import java.util.List;
@@ -62,8 +63,28 @@ final class GroupRegistry {
                 groupId, context, new GroupJournal(groupId, context, offsets), settings, image, downgrade);
     }
 
-    /** Adds a consumer group, in place of any group with this id. */
-    void add(ConsumerGroup group) {
+    /** Returns an empty group that does not belong to the shard yet. */
+    <G extends SpecialGroup> G newSpecial(String groupId, GroupKind<G> kind) {
+        return kind.newGroup(groupId, context, new GroupJournal(groupId, context, offsets));
+    }
+
+    /** Applies a record of a special group. The first record replaces a group of another kind. */
+    void replay(String groupId, GroupKind<?> kind, CoordinatorRecord record) {
+        boolean isTombstone = record.value() == null;
+        if (groups.get(groupId) instanceof SpecialGroup group && group.type() == kind.type()) {
+            group.replay(record);
+            if (isTombstone && record.kind() == kind.groupRecordKind()) {
+                replayTombstone(groupId);
+            }
+        } else if (!isTombstone) {
+            SpecialGroup group = newSpecial(groupId, kind);
+            group.replay(record);
+            add(group);
+        }
+    }
+
+    /** Adds a group, in place of any group with this id. */
+    void add(Group group) {
         groups.put(group.groupId(), group);
     }
 

@@ -30,9 +30,16 @@ public final class GroupShard implements CoordinatorShard {
     private final GroupOffsets committed = new GroupOffsets();
     private final GroupRegistry groups;
     private final OffsetStore offsets;
+    private final List<GroupKind<?>> kinds;
 
-    /** Makes a shard without groups. */
-    public GroupShard(ShardContext context, GroupSettings settings, Supplier<MetadataImage> image) {
+    /**
+     * Makes a shard without groups.
+     *
+     * @param kinds the kinds of groups beside classic groups and consumer groups
+     */
+    public GroupShard(
+            ShardContext context, GroupSettings settings, Supplier<MetadataImage> image, GroupKind<?>... kinds) {
+        this.kinds = List.of(kinds);
         this.context = context;
         this.settings = settings;
         this.image = image;
@@ -63,8 +70,19 @@ public final class GroupShard implements CoordinatorShard {
                 committed.commit(key.group(), partition, GroupRecords.read(value));
             }
         } else {
-            throw new IllegalArgumentException("record of kind " + record.kind() + " (expected: a group or an offset)");
+            replaySpecialGroup(record);
         }
+    }
+
+    private void replaySpecialGroup(CoordinatorRecord record) {
+        for (GroupKind<?> kind : kinds) {
+            Optional<String> groupId = kind.groupOf(record);
+            if (groupId.isPresent()) {
+                groups.replay(groupId.get(), kind, record);
+                return;
+            }
+        }
+        throw new IllegalArgumentException("record of kind " + record.kind() + " (expected: a group or an offset)");
     }
 
     private void replayConsumerGroup(CoordinatorRecord record) {
@@ -113,6 +131,7 @@ public final class GroupShard implements CoordinatorShard {
     /** Deletes the committed offsets of topics that the metadata shows as deleted. */
     public void topicsDeleted() {
         offsets.deleteOffsetsOf(image.get().topicDeletions());
+        groups.all().forEach(Group::topicsDeleted);
     }
 
     @Override
@@ -125,10 +144,32 @@ public final class GroupShard implements CoordinatorShard {
         return offsets;
     }
 
+    /** {@return the group with this id, of any kind} */
+    public Optional<Group> find(String groupId) {
+        return groups.find(groupId);
+    }
+
+    /** {@return the group with this id, if it has this class} */
+    public <G extends SpecialGroup> Optional<G> find(String groupId, Class<G> type) {
+        return groups.find(groupId).filter(type::isInstance).map(type::cast);
+    }
+
+    /** {@return an empty group that does not belong to the shard yet} */
+    public <G extends SpecialGroup> G newGroup(String groupId, GroupKind<G> kind) {
+        return groups.newSpecial(groupId, kind);
+    }
+
+    /** Adds a group whose first records are in the log, in place of any group with this id. */
+    public void add(SpecialGroup group) {
+        groups.find(group.groupId()).ifPresent(former -> former.end(ErrorCode.UNKNOWN_MEMBER_ID));
+        groups.add(group);
+    }
+
     /** Adds a member to the next generation of its group. The answer comes when this generation begins. */
     public void join(String groupId, JoinRequest request, Consumer<JoinAnswer> answer) {
         String memberId = request.identity().memberId();
-        Optional<ConsumerGroup> empty = groups.findConsumer(groupId).filter(group -> !group.hasMembers());
+        Optional<Group> empty = groups.find(groupId)
+                .filter(group -> !(group instanceof ClassicGroup) && group.keepsOffsets() && !group.hasMembers());
         if (!isSessionTimeoutAllowed(request)) {
             answer.accept(JoinAnswer.refused(ErrorCode.INVALID_SESSION_TIMEOUT, memberId));
         } else if (!memberId.isEmpty()
@@ -146,10 +187,11 @@ public final class GroupShard implements CoordinatorShard {
                 && request.sessionTimeout().compareTo(settings.maxSessionTimeout()) <= 0;
     }
 
-    /** Replaces an empty consumer group with a classic group, because its first new member uses the classic protocol. */
-    private void joinInsteadOf(ConsumerGroup empty, JoinRequest request, Consumer<JoinAnswer> answer) {
+    /** Replaces an empty consumer group or streams group with a classic group, because its first new member uses the classic protocol. */
+    private void joinInsteadOf(Group empty, JoinRequest request, Consumer<JoinAnswer> answer) {
         ErrorCode error = context.append(empty.tombstones());
         if (error == ErrorCode.NONE) {
+            empty.end(ErrorCode.UNKNOWN_MEMBER_ID);
             groups.addClassic(empty.groupId()).join(request, answer);
         } else {
             answer.accept(JoinAnswer.refused(error, request.identity().memberId()));
@@ -190,7 +232,7 @@ public final class GroupShard implements CoordinatorShard {
         if (!begins) {
             answer.accept(HeartbeatAnswer.refused(
                     ErrorCode.GROUP_ID_NOT_FOUND,
-                    group == null ? "there is no group " + groupId : groupId + " is a group of the classic protocol"));
+                    group == null ? "there is no group " + groupId : "Group " + groupId + " is not a consumer group."));
             return;
         }
         next.heartbeat(heartbeat, answer);
@@ -231,7 +273,7 @@ public final class GroupShard implements CoordinatorShard {
     /** Lets a {@link Visitor} join, and returns its name; empty unless the members of the group are plain consumers. */
     public Optional<String> addVisitor(String groupId) {
         return groups.find(groupId)
-                .filter(Group::hasMembers)
+                .filter(group -> group.hasMembers() && !(group instanceof SpecialGroup))
                 .flatMap(group -> group.subscribedTopics()
                         .flatMap(topics -> new Visitor(this, context, groupId, new TreeSet<>(topics))
                                 .join(group, settings.minSessionTimeout())));
@@ -247,11 +289,10 @@ public final class GroupShard implements CoordinatorShard {
                         .toList());
     }
 
-    /** {@return whether this member uses the consumer protocol, and so has a member epoch} */
+    /** {@return whether this member has a member epoch, and not a generation} */
     public boolean hasMemberWithEpoch(String groupId, String memberId) {
-        return groups.findConsumer(groupId)
-                .flatMap(group -> group.state().find(memberId))
-                .filter(member -> !member.isClassic())
+        return groups.find(groupId)
+                .filter(group -> group.hasMemberWithEpoch(memberId))
                 .isPresent();
     }
 
@@ -272,13 +313,27 @@ public final class GroupShard implements CoordinatorShard {
 
     /** Deletes a group without members, with its committed offsets. */
     public void delete(String groupId, Consumer<ErrorCode> answer) {
+        ifEmpty(
+                groupId,
+                answer,
+                group -> group.prepareDeletion(error -> {
+                    if (error == ErrorCode.NONE) {
+                        // A member may have joined in the meantime.
+                        ifEmpty(groupId, answer, same -> offsets.deleteGroup(same, answer));
+                    } else {
+                        answer.accept(error);
+                    }
+                }));
+    }
+
+    private void ifEmpty(String groupId, Consumer<ErrorCode> refuse, Consumer<Group> action) {
         Group group = groups.find(groupId).orElse(null);
         if (group == null) {
-            answer.accept(ErrorCode.GROUP_ID_NOT_FOUND);
+            refuse.accept(ErrorCode.GROUP_ID_NOT_FOUND);
         } else if (group.hasMembers()) {
-            answer.accept(ErrorCode.NON_EMPTY_GROUP);
+            refuse.accept(ErrorCode.NON_EMPTY_GROUP);
         } else {
-            offsets.deleteGroup(group, answer);
+            action.accept(group);
         }
     }
 }

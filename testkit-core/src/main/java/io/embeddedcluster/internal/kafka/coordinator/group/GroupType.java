@@ -5,7 +5,11 @@ public enum GroupType {
     /** A member of the group, its leader, assigns the work. */
     CLASSIC("classic"),
     /** The coordinator assigns the partitions (KIP-848). */
-    CONSUMER("consumer");
+    CONSUMER("consumer"),
+    /** The members share the records of partitions (KIP-932). */
+    SHARE("share"),
+    /** The coordinator assigns the tasks of Kafka Streams (KIP-1071). */
+    STREAMS("streams");
 
     private final String kafkaName;
 

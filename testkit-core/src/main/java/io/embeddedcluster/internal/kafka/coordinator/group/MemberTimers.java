@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The session timeouts and rebalance timeouts of the members of a {@link ConsumerGroup}. */
-final class MemberTimers {
+/** The session timeouts and rebalance timeouts of the members of a group in which the coordinator assigns the work. */
+public final class MemberTimers {
 
     private final ShardContext context;
     private final Consumer<String> expel;
@@ -22,35 +22,36 @@ final class MemberTimers {
      *
      * @param expel gets the id of each member that was too slow
      */
-    MemberTimers(ShardContext context, Consumer<String> expel) {
+    public MemberTimers(ShardContext context, Consumer<String> expel) {
         this.context = context;
         this.expel = expel;
     }
 
     /** Restarts the session timeout of a member. */
-    void renewSession(String memberId, Duration timeout) {
+    public void renewSession(String memberId, Duration timeout) {
         cancel(sessions.put(memberId, context.schedule(timeout, () -> expel.accept(memberId))));
     }
 
     /** Starts the rebalance timeout of a member: other members wait for it. A timeout that runs already continues. */
-    void startRebalanceTimeout(String memberId, Duration limit) {
+    public void startRebalanceTimeout(String memberId, Duration limit) {
         if (!rebalanceTimeouts.containsKey(memberId)) {
             rebalanceTimeouts.put(memberId, context.schedule(limit, () -> expel.accept(memberId)));
         }
     }
 
     /** The member has done its part of the rebalance in time. */
-    void stopRebalanceTimeout(String memberId) {
+    public void stopRebalanceTimeout(String memberId) {
         cancel(rebalanceTimeouts.remove(memberId));
     }
 
     /** Stops the timeouts of a member that has left. */
-    void stop(String memberId) {
+    public void stop(String memberId) {
         cancel(sessions.remove(memberId));
         cancel(rebalanceTimeouts.remove(memberId));
     }
 
-    void end() {
+    /** Stops all timeouts. */
+    public void end() {
         for (Map<String, Timers.Timer> running : List.of(sessions, rebalanceTimeouts)) {
             running.values().forEach(Timers.Timer::cancel);
             running.clear();

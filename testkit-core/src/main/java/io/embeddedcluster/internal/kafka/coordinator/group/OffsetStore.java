@@ -76,7 +76,10 @@ public final class OffsetStore {
     private ErrorCode checkCommitInTransaction(
             String groupId, MemberIdentity identity, int generation, Set<TopicPartition> partitions) {
         boolean namesMember = generation >= 0 || !identity.memberId().isEmpty() || identity.instanceId() != null;
-        return namesMember ? checkCommit(groupId, identity, generation, partitions, true) : ErrorCode.NONE;
+        boolean keepsOffsets = groups.find(groupId).map(Group::keepsOffsets).orElse(true);
+        return namesMember || !keepsOffsets
+                ? checkCommit(groupId, identity, generation, partitions, true)
+                : ErrorCode.NONE;
     }
 
     private ErrorCode checkCommit(
@@ -160,7 +163,7 @@ public final class OffsetStore {
      * @param answer gets the error of the group as a whole
      */
     public void delete(String groupId, SortedMap<TopicPartition, ErrorCode> results, Consumer<ErrorCode> answer) {
-        Optional<Group> group = groups.find(groupId);
+        Optional<Group> group = groups.find(groupId).filter(Group::keepsOffsets);
         Optional<Set<String>> subscribed = group.flatMap(Group::subscribedTopics);
         if (subscribed.isEmpty()) {
             answer.accept(group.isEmpty() ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.NON_EMPTY_GROUP);
@@ -191,7 +194,7 @@ public final class OffsetStore {
     void deleteExpired() {
         for (Group group : groups.all()) {
             Set<TopicPartition> expired = offsets.expired(group, context.wallMillis(), settings.offsetRetention());
-            if (!group.hasMembers() && expired.equals(offsets.partitions(group.groupId()))) {
+            if (group.keepsOffsets() && !group.hasMembers() && expired.equals(offsets.partitions(group.groupId()))) {
                 deleteGroup(group, error -> {});
             } else {
                 delete(group.groupId(), expired, error -> {});
@@ -210,6 +213,7 @@ public final class OffsetStore {
                 () -> {
                     known.forEach(partition -> offsets.delete(groupId, partition));
                     groups.remove(groupId);
+                    group.end(ErrorCode.UNKNOWN_MEMBER_ID);
                 },
                 answer);
     }
