@@ -200,6 +200,17 @@
             </exclusions>
           </dependency>
           <dependency>
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-share-coordinator</artifactId>
+            <version>${kafka.schema.version}</version>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
             <version>${jackson.version}</version>

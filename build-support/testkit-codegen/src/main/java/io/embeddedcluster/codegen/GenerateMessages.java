@@ -40,6 +40,7 @@ public final class GenerateMessages {
         }
         schemas.putAll(SchemaJar.ofGroupCoordinator());
         schemas.putAll(SchemaJar.ofTransactionCoordinator());
+        schemas.putAll(SchemaJar.ofShareCoordinator());
         List<String> names = Files.readAllLines(Path.of(arguments[0])).stream()
                 .map(line -> line.replaceFirst("#.*", "").strip())
                 .filter(line -> !line.isEmpty())

@@ -35,6 +35,11 @@ final class SchemaJar {
         return read("kafka-transaction-coordinator", "TransactionLogKey");
     }
 
+    /** Returns the schemas of the records that share coordinators write; the key is the name, for example {@code ShareUpdateKey}. */
+    static SortedMap<String, String> ofShareCoordinator() throws IOException {
+        return read("kafka-share-coordinator", "ShareUpdateKey");
+    }
+
     private static SortedMap<String, String> read(String artifact, String anySchema) throws IOException {
         URL schema = SchemaJar.class.getClassLoader().getResource(FOLDER + anySchema + EXTENSION);
         if (schema == null || !(schema.openConnection() instanceof JarURLConnection connection)) {

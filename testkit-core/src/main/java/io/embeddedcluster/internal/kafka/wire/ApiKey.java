@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.kafka.wire.message.AlterClientQuotasRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterConfigsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterPartitionReassignmentsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterReplicaLogDirsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.AlterShareGroupOffsetsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.AlterUserScramCredentialsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ApiVersionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupDescribeRequest;
@@ -16,6 +17,8 @@ import io.embeddedcluster.internal.kafka.wire.message.CreateTopicsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteAclsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteGroupsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteRecordsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupOffsetsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteTopicsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeAclsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasRequest;
@@ -25,6 +28,7 @@ import io.embeddedcluster.internal.kafka.wire.message.DescribeGroupsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeLogDirsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeProducersRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeQuorumRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeShareGroupOffsetsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeTopicPartitionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeTransactionsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeUserScramCredentialsRequest;
@@ -36,6 +40,7 @@ import io.embeddedcluster.internal.kafka.wire.message.GetTelemetrySubscriptionsR
 import io.embeddedcluster.internal.kafka.wire.message.HeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.IncrementalAlterConfigsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdRequest;
+import io.embeddedcluster.internal.kafka.wire.message.InitializeShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.JoinGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ListConfigResourcesRequest;
@@ -50,11 +55,20 @@ import io.embeddedcluster.internal.kafka.wire.message.OffsetFetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetForLeaderEpochRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.PushTelemetryRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateSummaryRequest;
 import io.embeddedcluster.internal.kafka.wire.message.SaslAuthenticateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.SaslHandshakeRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupDescribeRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupDescribeRequest;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.SyncGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.TxnOffsetCommitRequest;
 import io.embeddedcluster.internal.kafka.wire.message.UpdateFeaturesRequest;
+import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.WriteTxnMarkersRequest;
 import java.util.Optional;
 
@@ -176,7 +190,35 @@ public enum ApiKey {
     /** Returns the resources that have configs. */
     LIST_CONFIG_RESOURCES(ListConfigResourcesRequest.TYPE),
     /** Returns the partitions of topics, page by page. */
-    DESCRIBE_TOPIC_PARTITIONS(DescribeTopicPartitionsRequest.TYPE);
+    DESCRIBE_TOPIC_PARTITIONS(DescribeTopicPartitionsRequest.TYPE),
+    /** Keeps a member of a share group alive, and returns its assignment. */
+    SHARE_GROUP_HEARTBEAT(ShareGroupHeartbeatRequest.TYPE),
+    /** Returns the state and the members of share groups. */
+    SHARE_GROUP_DESCRIBE(ShareGroupDescribeRequest.TYPE),
+    /** Acquires records for a member of a share group, and acknowledges earlier records. */
+    SHARE_FETCH(ShareFetchRequest.TYPE),
+    /** Acknowledges records that a member of a share group has acquired. */
+    SHARE_ACKNOWLEDGE(ShareAcknowledgeRequest.TYPE),
+    /** Creates or resets the state of share-partitions. */
+    INITIALIZE_SHARE_GROUP_STATE(InitializeShareGroupStateRequest.TYPE),
+    /** Returns the state of share-partitions. */
+    READ_SHARE_GROUP_STATE(ReadShareGroupStateRequest.TYPE),
+    /** Changes the state of share-partitions. */
+    WRITE_SHARE_GROUP_STATE(WriteShareGroupStateRequest.TYPE),
+    /** Deletes the state of share-partitions. */
+    DELETE_SHARE_GROUP_STATE(DeleteShareGroupStateRequest.TYPE),
+    /** Returns the start offsets and epochs of share-partitions. */
+    READ_SHARE_GROUP_STATE_SUMMARY(ReadShareGroupStateSummaryRequest.TYPE),
+    /** Keeps a member of a streams group alive, and returns its tasks. */
+    STREAMS_GROUP_HEARTBEAT(StreamsGroupHeartbeatRequest.TYPE),
+    /** Returns the state, the topology and the members of streams groups. */
+    STREAMS_GROUP_DESCRIBE(StreamsGroupDescribeRequest.TYPE),
+    /** Returns the start offsets of share groups. */
+    DESCRIBE_SHARE_GROUP_OFFSETS(DescribeShareGroupOffsetsRequest.TYPE),
+    /** Sets the start offsets of a share group. */
+    ALTER_SHARE_GROUP_OFFSETS(AlterShareGroupOffsetsRequest.TYPE),
+    /** Deletes the start offsets of a share group. */
+    DELETE_SHARE_GROUP_OFFSETS(DeleteShareGroupOffsetsRequest.TYPE);
 
     private static final ApiKey[] ALL = values();
 
