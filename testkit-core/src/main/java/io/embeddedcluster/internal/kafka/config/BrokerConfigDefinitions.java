@@ -207,6 +207,7 @@ final class BrokerConfigDefinitions {
         all.add("group.share.partition.max.record.locks", ConfigType.INT, "2000", between(100, 10000));
         all.add("group.share.record.lock.duration.ms", ConfigType.INT, "30000", between(1000, 3600000));
         all.add("group.share.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
+        all.add("share.coordinator.cold.partition.snapshot.interval.ms", ConfigType.INT, "300000", atLeast(1));
         all.add("share.coordinator.snapshot.update.records.per.snapshot", ConfigType.INT, "500", between(0, 500));
         all.add("share.coordinator.state.topic.min.isr", ConfigType.SHORT, "2", atLeast(1));
         all.add(
@@ -214,9 +215,11 @@ final class BrokerConfigDefinitions {
                 ConfigType.INT,
                 "50",
                 between(1, BrokerConfig.MAX_PARTITIONS_PER_REQUEST));
+        all.add("share.coordinator.state.topic.prune.interval.ms", ConfigType.INT, "300000", atLeast(1));
         all.add("share.coordinator.state.topic.replication.factor", ConfigType.SHORT, "3", atLeast(1));
         all.add("share.coordinator.state.topic.segment.bytes", ConfigType.INT, "104857600", atLeast(1));
         all.add("share.coordinator.write.timeout.ms", ConfigType.INT, "5000", atLeast(1));
+        all.add("share.version", ConfigType.INT, "2", between(0, 2));
     }
 
     private static void streamsGroups(ConfigDefinitions all) {
@@ -234,5 +237,6 @@ final class BrokerConfigDefinitions {
         all.add("group.streams.num.standby.replicas", ConfigType.INT, "0", atLeast(0));
         all.add("group.streams.rack.aware.assignment.tags", ConfigType.LIST, "", ConfigRule.NONE);
         all.add("group.streams.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
+        all.add("streams.version", ConfigType.INT, "1", between(0, 1));
     }
 }
