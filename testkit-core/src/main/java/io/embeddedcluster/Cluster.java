@@ -38,7 +38,7 @@ public final class Cluster implements RunningCluster {
     private final GroupViews groups;
     private final TransactionViews transactions;
     private final ClusterNodes nodes;
-    private final ActiveFaults activeFaults;
+
     private final KafkaFaults faults;
 
     Cluster(KafkaEngine engine) {
@@ -48,8 +48,8 @@ public final class Cluster implements RunningCluster {
         this.topics = new TopicViews(this, engine);
         this.groups = new GroupViews(this, engine);
         this.transactions = new TransactionViews(this, engine);
-        this.activeFaults = new ActiveFaults(engine);
-        this.faults = new KafkaFaults(nodes, engine, activeFaults);
+
+        this.faults = new KafkaFaults(nodes, engine, new ActiveFaults(engine));
         ClusterParts.register(this, faults);
     }
 
@@ -342,11 +342,16 @@ public final class Cluster implements RunningCluster {
         return groups.one(id);
     }
 
+    /** {@return the current state of a share group} Throws a {@link TestkitException} if no broker coordinates such a group now. */
+    public ShareGroupView shareGroup(String id) {
+        return groups.oneShared(id);
+    }
+
     GroupViews groupViews() {
         return groups;
     }
 
-    /** {@return all groups of consumers that brokers coordinate now, sorted by id} */
+    /** {@return all groups of consumers that brokers coordinate now, sorted by id, without the share groups} */
     public List<GroupView> groups() {
         engine.requireOpen(KafkaCapability.GROUPS, "a list of groups");
         return groups.all();
@@ -424,10 +429,6 @@ public final class Cluster implements RunningCluster {
     @Override
     public Faults faults() {
         return faults;
-    }
-
-    ActiveFaults activeFaults() {
-        return activeFaults;
     }
 
     /** Writes into the journal what the test did. */

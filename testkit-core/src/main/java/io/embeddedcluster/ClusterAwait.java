@@ -55,6 +55,11 @@ public final class ClusterAwait implements Await {
         return new GroupAwait(this, cluster, id);
     }
 
+    /** {@return conditions about a share group} */
+    public ShareGroupAwait shareGroup(String id) {
+        return new ShareGroupAwait(this, cluster, id);
+    }
+
     /** {@return conditions about the transaction of a transactional id} */
     public TransactionAwait transaction(String id) {
         return new TransactionAwait(this, cluster.transactions(), id);

@@ -16,6 +16,7 @@ final class ClusterDescription {
 
     private static final int MAX_PARTITIONS = 60;
     private static final int MAX_GROUPS = 30;
+    private static final int MAX_LOCKS = 20;
     private static final int MAX_SESSIONS = 30;
     private static final int MAX_ZNODES = 60;
 
@@ -79,6 +80,16 @@ final class ClusterDescription {
                     .map(ClusterDescription::line)
                     .toList();
             appendFirst(text, groups, MAX_GROUPS, "groups");
+            cluster.groupViews().allShared().stream().limit(MAX_GROUPS).forEach(group -> {
+                text.append("  ").append(group).append('\n');
+                if (can(engine, KafkaCapability.SHARE_LOCKS)) {
+                    appendFirst(
+                            text,
+                            group.locks().stream().map(lock -> "  " + lock).toList(),
+                            MAX_LOCKS,
+                            "locks");
+                }
+            });
         }
         if (cluster.brokers().isEmpty()) {
             if (can(engine, KafkaCapability.SESSIONS)) {

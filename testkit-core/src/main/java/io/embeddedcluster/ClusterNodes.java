@@ -152,6 +152,9 @@ final class ClusterNodes implements KafkaNodes {
     @Override
     public boolean haveGroupsReadAll() {
         List<GroupView> groups = cluster.groups();
-        return !groups.isEmpty() && groups.stream().allMatch(group -> group.isStable() && group.lag() == 0);
+        List<ShareGroupView> shared = cluster.groupViews().allShared();
+        return !(groups.isEmpty() && shared.isEmpty())
+                && groups.stream().allMatch(group -> group.isStable() && group.lag() == 0)
+                && shared.stream().allMatch(group -> group.isStable() && group.lag() == 0);
     }
 }

@@ -75,7 +75,9 @@ public enum EngineCapability {
     EXTRA_LISTENERS,
 
     /** The engine expels and adds members of groups, lets transactions time out, and fences producers. */
-    COORDINATOR_FAULTS;
+    COORDINATOR_FAULTS,
+    /** The engine shows which member of a share group holds which record, and ends these locks. */
+    SHARE_LOCKS;
 
     boolean isAmong(Collection<Capability> capabilities) {
         return capabilities.stream().anyMatch(capability -> capability.name().equals(name()));

@@ -67,6 +67,6 @@ public final class GroupAwait {
                 () -> cluster.groupViews()
                         .find(group)
                         .map(view -> "group " + group + ": " + view)
-                        .orElseGet(() -> cluster.groupViews().absence(group)));
+                        .orElseGet(() -> cluster.groupViews().absence(group, false)));
     }
 }

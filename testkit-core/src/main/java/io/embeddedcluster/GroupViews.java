@@ -28,22 +28,65 @@ final class GroupViews {
 
     GroupView one(String groupId) {
         engine.requireOpen(KafkaCapability.GROUPS, "group " + groupId);
-        return find(groupId).orElseThrow(() -> cluster.failure(absence(groupId)));
+        return find(groupId).orElseThrow(() -> cluster.failure(absence(groupId, false)));
     }
 
     /** {@return a message that no broker coordinates the group, with the groups that brokers coordinate now} */
-    String absence(String groupId) {
-        return "there is no group " + groupId + " that a broker coordinates now (expected: one of "
-                + engine.groups().groups().stream().map(GroupState::groupId).toList() + ")";
+    String absence(String groupId, boolean isShareGroup) {
+        List<GroupState> groups = engine.groups().groups();
+        return groups.stream()
+                .filter(group -> group.groupId().equals(groupId) && group.isShareGroup() != isShareGroup)
+                .findFirst()
+                .map(other -> "group " + groupId + " has the protocol " + other.protocol() + " (expected: a call of "
+                        + (isShareGroup ? "group" : "shareGroup") + "(\"" + groupId + "\"))")
+                .orElseGet(() -> "there is no " + (isShareGroup ? "share group " : "group ") + groupId
+                        + " that a broker coordinates now (expected: one of "
+                        + groups.stream()
+                                .filter(group -> group.isShareGroup() == isShareGroup)
+                                .map(GroupState::groupId)
+                                .toList()
+                        + ")");
     }
 
     Optional<GroupView> find(String groupId) {
         engine.require(KafkaCapability.GROUPS, "group " + groupId);
-        return engine.groups().group(groupId).map(this::view);
+        return engine.groups()
+                .group(groupId)
+                .filter(group -> !group.isShareGroup())
+                .map(this::view);
     }
 
     List<GroupView> all() {
-        return engine.groups().groups().stream().map(this::view).toList();
+        return engine.groups().groups().stream()
+                .filter(group -> !group.isShareGroup())
+                .map(this::view)
+                .toList();
+    }
+
+    ShareGroupView oneShared(String groupId) {
+        engine.requireOpen(KafkaCapability.GROUPS, "share group " + groupId);
+        return findShared(groupId).orElseThrow(() -> cluster.failure(absence(groupId, true)));
+    }
+
+    Optional<ShareGroupView> findShared(String groupId) {
+        engine.require(KafkaCapability.GROUPS, "share group " + groupId);
+        engine.groups().requireShareGroups();
+        return engine.groups().group(groupId).flatMap(this::shared);
+    }
+
+    List<ShareGroupView> allShared() {
+        return engine.groups().groups().stream()
+                .flatMap(group -> shared(group).stream())
+                .toList();
+    }
+
+    private Optional<ShareGroupView> shared(GroupState group) {
+        return group.isShareGroup()
+                ? engine.groups()
+                        .sharePartitions(group.groupId())
+                        .map(partitions ->
+                                new ShareGroupView(engine, group, cluster.broker(group.coordinator()), partitions))
+                : Optional.empty();
     }
 
     private GroupView view(GroupState group) {
@@ -70,7 +113,7 @@ final class GroupViews {
                 List.copyOf(partitions.values()));
     }
 
-    private static GroupView.Member view(GroupState.Member member) {
+    static GroupView.Member view(GroupState.Member member) {
         return new GroupView.Member(
                 member.memberId(),
                 member.instanceId(),

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.SessionClient;
 import io.embeddedcluster.internal.engine.kafka.SessionState;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +132,7 @@ public final class Session {
     public Fault hold() {
         require("hold of");
         requireOpen();
-        return cluster.activeFaults().add("hold " + this, ensemble.hold(id));
+        return ClusterParts.of(cluster).active().add("hold " + this, ensemble.hold(id));
     }
 
     /**

@@ -32,6 +32,8 @@ final class ResourceProviders {
             Map.entry("org.apache.kafka.clients.producer.Producer", () -> new KafkaProducerProvider()),
             Map.entry("org.apache.kafka.clients.consumer.KafkaConsumer", () -> new KafkaConsumerProvider()),
             Map.entry("org.apache.kafka.clients.consumer.Consumer", () -> new KafkaConsumerProvider()),
+            Map.entry("org.apache.kafka.clients.consumer.KafkaShareConsumer", () -> new KafkaShareConsumerProvider()),
+            Map.entry("org.apache.kafka.clients.consumer.ShareConsumer", () -> new KafkaShareConsumerProvider()),
             Map.entry("org.apache.kafka.clients.admin.Admin", () -> new KafkaAdminProvider()),
             Map.entry("org.apache.kafka.clients.admin.AdminClient", () -> new KafkaAdminProvider()),
             Map.entry("org.apache.zookeeper.ZooKeeper", () -> new ZooKeeperProvider()),

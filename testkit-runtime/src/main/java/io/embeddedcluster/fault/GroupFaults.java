@@ -1,6 +1,6 @@
 package io.embeddedcluster.fault;
 
-/** Disturbs one consumer group at its coordinator. Only the testkit implements this interface. Threading: as {@link ClusterFaults}. */
+/** Disturbs one group of any protocol. Only the testkit implements this interface. Threading: as {@link ClusterFaults}. */
 public interface GroupFaults {
 
     /**
@@ -21,7 +21,16 @@ public interface GroupFaults {
     /**
      * Lets one more consumer join until the fault is closed. The consumer gets its share of the partitions, and reads nothing.
      *
-     * @throws IllegalStateException if the group has no members, or if its members are no plain consumers, as with Kafka Streams
+     * @throws IllegalStateException if the group has no members, or if its members are no plain consumers, as with Kafka Streams or in a
+     *     share group
      */
     Fault addMember();
+
+    /**
+     * Lets all locks of a share group time out at once. The records are delivered again, and the late acknowledgements fail. An expelled member
+     * keeps its locks without this fault.
+     *
+     * @throws IllegalStateException if no member holds a record
+     */
+    void endLocks();
 }

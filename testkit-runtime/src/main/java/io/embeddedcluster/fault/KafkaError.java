@@ -89,7 +89,13 @@ public enum KafkaError {
     /** The member epoch is old. The member must retry after its next heartbeat, which returns the current one. */
     STALE_MEMBER_EPOCH(113),
     /** The transaction has failed. The producer can continue after it has aborted the transaction. */
-    TRANSACTION_ABORTABLE(120);
+    TRANSACTION_ABORTABLE(120),
+    /** The member of a share group no longer holds the record that it acknowledges. */
+    INVALID_RECORD_STATE(121),
+    /** The broker no longer has the share session. */
+    SHARE_SESSION_NOT_FOUND(122),
+    /** The broker has missed a request of the share session. */
+    INVALID_SHARE_SESSION_EPOCH(123);
 
     private final int code;
 

@@ -8,9 +8,10 @@ package io.embeddedcluster.history;
  *     address; for an effect, the name of the thread
  * @param node the node that got the request; empty for an effect
  * @param function for Kafka, {@code produce}, {@code fetch}, {@code commit}, {@code read-offset}, {@code join}, {@code assign}, {@code
- *     heartbeat}, {@code leave} or {@code end-transaction}; for ZooKeeper, the operation, such as {@code create} or {@code get-data}; for Redis,
+ *     heartbeat}, {@code leave}, {@code acquire}, {@code acknowledge}, {@code reset-group} or {@code end-transaction};
+ *     for ZooKeeper, the operation, such as {@code create} or {@code get-data}; for Redis,
  *     the command, such as {@code set} or {@code client-setname}; or {@code effect}
- * @param subject a partition such as {@code orders-0}; for {@code join}, {@code assign}, {@code heartbeat} and {@code leave}, the group; for {@code
+ * @param subject a partition such as {@code orders-0}; for {@code join}, {@code assign}, {@code heartbeat}, {@code leave} and {@code reset-group}, the group; for {@code
  *     end-transaction}, the transactional id; for ZooKeeper, the first path; for Redis, the first key; for an effect, the name of its list. Empty
  *     if the request names none
  * @param detail the other facts, as {@code key=value} with spaces between them; long values are cut, and passwords are left out

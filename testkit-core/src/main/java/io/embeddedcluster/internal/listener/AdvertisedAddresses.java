@@ -8,6 +8,8 @@ import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import io.embeddedcluster.internal.kafka.wire.message.FindCoordinatorResponse;
 import io.embeddedcluster.internal.kafka.wire.message.MetadataResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -33,6 +35,8 @@ public record AdvertisedAddresses(String host, Map<Integer, Integer> ports) {
             case FIND_COORDINATOR -> Optional.of(translate(response.read(api, version, FindCoordinatorResponse.TYPE)));
             case PRODUCE -> translate(response.read(api, version, ProduceResponse.TYPE));
             case FETCH -> translate(response.read(api, version, FetchResponse.TYPE));
+            case SHARE_FETCH -> translate(response.read(api, version, ShareFetchResponse.TYPE));
+            case SHARE_ACKNOWLEDGE -> translate(response.read(api, version, ShareAcknowledgeResponse.TYPE));
             default -> Optional.empty();
         };
     }
@@ -70,6 +74,20 @@ public record AdvertisedAddresses(String host, Map<Integer, Integer> ports) {
     }
 
     private Optional<WireMessage> translate(FetchResponse response) {
+        response.nodeEndpoints()
+                .forEach(broker ->
+                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+        return response.nodeEndpoints().isEmpty() ? Optional.empty() : Optional.of(response);
+    }
+
+    private Optional<WireMessage> translate(ShareFetchResponse response) {
+        response.nodeEndpoints()
+                .forEach(broker ->
+                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+        return response.nodeEndpoints().isEmpty() ? Optional.empty() : Optional.of(response);
+    }
+
+    private Optional<WireMessage> translate(ShareAcknowledgeResponse response) {
         response.nodeEndpoints()
                 .forEach(broker ->
                         where(broker.nodeId(), port -> broker.host(host).port(port)));

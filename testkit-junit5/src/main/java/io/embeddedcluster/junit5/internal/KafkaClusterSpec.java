@@ -10,6 +10,7 @@ import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
@@ -68,9 +69,10 @@ public record KafkaClusterSpec(
         topics.forEach(cluster::createTopic);
     }
 
-    /** Deletes all topics except those of groups and transactions, and forgets the history. */
+    /** Deletes the groups without members and all topics except the internal ones, and forgets the history. */
     @Override
     public void empty(Cluster cluster) {
+        ((KafkaEngine) ClusterParts.of(cluster).engine()).groups().deleteUnused();
         cluster.topics().stream()
                 .map(TopicView::name)
                 .filter(name -> !name.startsWith("__"))

@@ -73,6 +73,13 @@ public interface Vocabulary {
         /** A group has exactly these members from now on. The lane shows them only if it shows no owners. */
         void has(long micros, String group, List<String> members);
 
+        /**
+         * The client of a delivery holds some records of its subject from the answer on.
+         *
+         * @param endMicros the largest long if the client still holds them
+         */
+        void holds(String group, Operation delivery, long endMicros, String records);
+
         /** A client has left a group. */
         void left(long micros, String group, String client);
     }

@@ -44,11 +44,14 @@ record Occurrence(
         return role == RequestRole.RECEIVES || role == RequestRole.DELIVERS;
     }
 
-    /** {@return the subjects that give the moment its name} */
+    /** {@return the subjects that give the moment its name} A fetch of a share group has the name of its topic, as all receipts have. */
     List<RequestSubject> subjects() {
         return request.subjects().stream()
-                .filter(subject ->
-                        subject.kind().equals(request.subjects().first().kind()))
+                .filter(subject -> subject.kind()
+                        .equals((role == RequestRole.RECEIVES
+                                        ? request.subjects().last()
+                                        : request.subjects().first())
+                                .kind()))
                 .limit(MOST_SUBJECTS)
                 .toList();
     }

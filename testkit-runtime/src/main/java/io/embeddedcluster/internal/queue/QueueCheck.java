@@ -122,8 +122,8 @@ public final class QueueCheck implements MessageSources {
                 : trace.messages().stream().flatMap(events -> redelivery(events).stream());
     }
 
-    /** Each group can finish each copy of a message once. */
-    private static Optional<Finding> redelivery(List<QueueEvent> events) {
+    /** {@return a delivery too many among the events of one message, which are sorted by time} Each group can finish each copy once. */
+    public static Optional<Finding> redelivery(List<QueueEvent> events) {
         Map<String, Integer> finishedCounts = new HashMap<>();
         int sentCount = 0;
         for (QueueEvent event : events) {

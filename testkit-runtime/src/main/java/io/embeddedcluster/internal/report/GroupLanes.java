@@ -27,11 +27,15 @@ final class GroupLanes implements Vocabulary.Members {
     private final List<Change> changes = new ArrayList<>();
     private final Set<String> withOwners = new HashSet<>();
 
-    private GroupLanes() {}
+    private final long endMicros;
+
+    private GroupLanes(long endMicros) {
+        this.endMicros = endMicros;
+    }
 
     /** {@return a lane for each group, by name} */
     static List<Lane> of(List<JournalEntry> journal, List<Operation> operations, long endMicros) {
-        GroupLanes lanes = new GroupLanes();
+        GroupLanes lanes = new GroupLanes(endMicros);
         Vocabularies.all().forEach(vocabulary -> vocabulary.readGroups(journal, operations, lanes));
         Map<String, Spans> groups = new TreeMap<>();
         lanes.changes.stream()
@@ -62,6 +66,13 @@ final class GroupLanes implements Vocabulary.Members {
             lane.endIf(span -> !members.contains(span.label()), micros);
             members.forEach(member -> lane.begin(member, Span.at(micros, Kind.MEMBER, member, "", "")));
         }));
+    }
+
+    @Override
+    public void holds(String group, Operation delivery, long untilMicros, String records) {
+        Span lock = Span.at(delivery.endMicros(), Kind.LOCK, delivery.client(), delivery.subject(), records);
+        changes.add(new Change(
+                group, lock.beginMicros(), false, lane -> lane.add(lock.until(Math.min(untilMicros, endMicros)))));
     }
 
     @Override

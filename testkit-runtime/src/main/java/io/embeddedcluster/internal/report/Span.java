@@ -24,6 +24,8 @@ record Span(Kind kind, String label, String subject, String detail, long beginMi
         PARTITION,
         /** A client is a member of a group, or owns a partition in it. */
         MEMBER,
+        /** A member of a share group holds records. */
+        LOCK,
         /** A fault is in force. */
         FAULT,
         /** The test has registered a fault that disturbs nothing by itself, such as a schedule of other faults. */

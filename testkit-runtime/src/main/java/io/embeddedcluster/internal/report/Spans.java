@@ -22,6 +22,11 @@ final class Spans {
         }
     }
 
+    /** Adds a span that has ended. */
+    void add(Span span) {
+        ended.add(span);
+    }
+
     boolean lasts(String key) {
         return lasting.containsKey(key);
     }

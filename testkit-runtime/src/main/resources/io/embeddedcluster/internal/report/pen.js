@@ -5,7 +5,9 @@ const HUE_COUNT = 8;
 const FUNCTION_COLORS = new Map([
   ['produce', 'produce'],
   ['fetch', 'fetch'],
+  ['acquire', 'fetch'],
   ['commit', 'commit'],
+  ['acknowledge', 'commit'],
   ['read-offset', 'commit'],
   ['end-transaction', 'transaction'],
   ['effect', 'effect'],

@@ -60,7 +60,8 @@ function asEntry(entry) {
 
 function asSpan(span) {
   span.type = 'span';
-  span.text = span.kind === 'MEMBER' && span.subject ? `${span.subject}: ${span.label}` : span.label;
+  const place = { MEMBER: span.subject, LOCK: `${span.subject} ${span.detail}` }[span.kind];
+  span.text = place ? `${place}: ${span.label}` : span.label;
 }
 
 /** The text of an operation or journal entry in which a search looks. */

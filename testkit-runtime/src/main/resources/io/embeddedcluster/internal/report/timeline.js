@@ -15,7 +15,8 @@ function buildTimeline() {
   addLanes('lanes', [faults, ...(hasOperations ? [throughputLane(), latencyLane()] : [])]);
   const hasPartitions = run.nodes.some(node => node.spans.some(span => span.kind === 'PARTITION'));
   addSection(hasPartitions ? 'Nodes: roles, and the partitions that they lead' : 'Nodes', nodes);
-  addSection(hasOperations ? 'Groups: the owner of each partition' : 'Groups: members', groups);
+  const hasLocks = run.groups.some(group => group.spans.some(span => span.kind === 'LOCK'));
+  addSection(hasOperations ? `Groups: the owner of each partition${hasLocks ? ', and the holder of each record' : ''}` : 'Groups: members', groups);
   addSection('Clients', clientLanes());
   if (!run.isRecorded) {
     byId('lanes').append(element('h2', '', 'Clients'), element('p', '', 'The nodes have not recorded what the clients did.'));

@@ -2,10 +2,12 @@ package io.embeddedcluster.internal.engine.admin;
 
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.Groups;
+import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRecord;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.wire.message.GroupMetadataKey;
 import io.embeddedcluster.internal.kafka.wire.message.GroupMetadataValue;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ConsumerGroupListing;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -34,6 +37,11 @@ public final class AdminGroups implements Groups {
     /** Clients before Kafka 4.0 have other methods for groups. */
     private static final boolean IS_NEW_CLIENT = Stream.of(ConsumerGroupDescription.class.getMethods())
             .anyMatch(method -> method.getName().equals("groupEpoch"));
+
+    /** Clients before Kafka 4.2 cannot ask for the lag of a share group. */
+    private static final boolean KNOWS_NEWER_GROUPS = Admin.class.getResource("SharePartitionOffsetInfo.class") != null;
+
+    private static final Duration DELETION_LIMIT = Duration.ofSeconds(30);
 
     private final BrokerAdmin admin;
     private final Coordinators coordinators;
@@ -64,7 +72,46 @@ public final class AdminGroups implements Groups {
                 .get(groupId);
         return admin.ask(answer)
                 .filter(group -> !isDead(group))
-                .flatMap(group -> committed(groupId).map(offsets -> state(group, offsets)));
+                .flatMap(group -> committed(groupId).map(offsets -> state(group, offsets)))
+                .or(() -> KNOWS_NEWER_GROUPS && answer != null && answer.isCompletedExceptionally()
+                        ? newer().shareGroup(groupId).or(() -> newer().streamsGroup(groupId, () -> committed(groupId)))
+                        : Optional.empty());
+    }
+
+    private NewerGroups newer() {
+        return new NewerGroups(admin, coordinators.topics());
+    }
+
+    @Override
+    public void requireShareGroups() {
+        if (!KNOWS_NEWER_GROUPS) {
+            throw new UnsupportedOperationException(
+                    "the testkit asks real brokers with the kafka-clients on the class path, which is too old for share groups (expected: version 4.2 or newer)");
+        }
+    }
+
+    @Override
+    public Optional<List<SharePartitionState>> sharePartitions(String groupId) {
+        return newer().sharePartitions(groupId);
+    }
+
+    /** One request deletes groups of all protocols. */
+    @Override
+    public void deleteUnused() {
+        if (admin.isClusterShared()) {
+            return;
+        }
+        List<String> unused = groups().stream()
+                .filter(group -> group.members().isEmpty())
+                .map(GroupState::groupId)
+                .toList();
+        admin.change(
+                "deleting the groups " + unused,
+                DELETION_LIMIT,
+                admin.client().deleteConsumerGroups(unused).all());
+        if (KNOWS_NEWER_GROUPS) {
+            newer().deleteConfigs(DELETION_LIMIT);
+        }
     }
 
     /** Brokers before Kafka 4.0 describe a group that does not exist as dead. */

@@ -62,4 +62,7 @@ record BrokerCoordinatorFaults(BrokerGroups groups, BrokerTransactions transacti
                                         .orElse(false)))
                 .isPresent();
     }
+
+    @Override
+    public void endShareSessions(String groupId, String memberId) {}
 }

@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.Groups;
+import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
+import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupDescription;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupDescription.MemberDescription;
@@ -124,5 +126,17 @@ final class BrokerGroups implements Groups {
                 member.assignedPartitions().stream()
                         .map(partition -> new GroupState.AssignedPartition(partition.topic(), partition.partition()))
                         .toList());
+    }
+
+    @Override
+    public Optional<List<SharePartitionState>> sharePartitions(String groupId) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void deleteUnused() {}
+
+    static List<String> inputs(BrokerNode broker, String groupId, String subtopologyId) {
+        return List.of();
     }
 }

@@ -9,7 +9,9 @@ import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
+import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.internal.history.Hints;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
@@ -32,8 +34,11 @@ import io.embeddedcluster.world.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -101,19 +106,20 @@ final class BrokerHistory implements KafkaHistory, Hints {
                 ? List.of()
                 : withOperations(
                         effects()::all,
-                        operations -> evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
+                        (operations, shareGroups) -> evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
                                 .map(evidence -> DeliveryCheck.hints(evidence, journal()))
                                 .orElse(List.of()));
     }
 
     /** {@return the findings without those of effects; a partition that cannot be read does not hide the other findings} */
     private List<Finding> findingsOfClients() {
-        return withOperations(effects()::all, operations -> {
+        return withOperations(effects()::all, (operations, shareGroups) -> {
             List<Finding> gaps = new ArrayList<>();
             List<Finding> findings = new ArrayList<>();
             if (!running.brokers().isEmpty()) {
                 evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
-                        .ifPresent(evidence -> findings.addAll(DeliveryCheck.of(evidence, journal())));
+                        .ifPresent(evidence ->
+                                findings.addAll(DeliveryCheck.of(evidence.withShareGroups(shareGroups), journal())));
             }
             findings.addAll(QuorumCheck.of(operations, journal()));
             gaps.stream().limit(CheckResult.MAX_ANOMALIES).forEach(findings::add);
@@ -127,9 +133,10 @@ final class BrokerHistory implements KafkaHistory, Hints {
         List<Finding> gaps = new ArrayList<>();
         return withOperations(
                 () -> effects,
-                operations -> evidence(operations, question.topics()::contains, gaps)
+                (operations, shareGroups) -> evidence(operations, question.topics()::contains, gaps)
                         .filter(evidence -> gaps.isEmpty())
-                        .map(evidence -> EffectCheck.of(question, evidence, journal(), recording.tick()))
+                        .map(evidence -> EffectCheck.of(
+                                question, evidence.withShareGroups(shareGroups), journal(), recording.tick()))
                         .orElseGet(() -> List.of(gaps.get(0))));
     }
 
@@ -155,11 +162,13 @@ final class BrokerHistory implements KafkaHistory, Hints {
 
     /** {@return the findings of a check, or the reason why the check cannot have all operations} */
     private List<Finding> withOperations(
-            Supplier<List<ReportedEffect>> effects, Function<List<KafkaOperation>, List<Finding>> check) {
+            Supplier<List<ReportedEffect>> effects,
+            BiFunction<List<KafkaOperation>, Map<String, List<SharePartitionState>>, List<Finding>> check) {
         requireOpen();
         try {
             List<ReportedEffect> earlier = effects.get(); // each of them follows the operations that explain it
-            return check.apply(Effect.among(recording.operations(), earlier));
+            Map<String, List<SharePartitionState>> shareGroups = shareGroups();
+            return check.apply(Effect.among(recording.operations(), earlier), shareGroups);
         } catch (IncompleteHistoryException reason) {
             return List.of(IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), recording.tick()));
         } catch (OutOfMemoryError full) {
@@ -169,6 +178,16 @@ final class BrokerHistory implements KafkaHistory, Hints {
                     "the history and the logs do not fit into the heap" + IncompleteHistoryException.REMEDY,
                     recording.tick()));
         }
+    }
+
+    private Map<String, List<SharePartitionState>> shareGroups() {
+        BrokerGroups groups = new BrokerGroups(running);
+        Map<String, List<SharePartitionState>> all = new TreeMap<>();
+        groups.groups().stream()
+                .filter(GroupState::isShareGroup)
+                .map(GroupState::groupId)
+                .forEach(id -> groups.sharePartitions(id).ifPresent(partitions -> all.put(id, partitions)));
+        return all;
     }
 
     /**

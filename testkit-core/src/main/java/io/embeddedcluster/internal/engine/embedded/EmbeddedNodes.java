@@ -170,7 +170,12 @@ public final class EmbeddedNodes {
     }
 
     private BrokerProgram recorded(BrokerNode broker, Host host) {
-        broker.requests().showTo(new WireRecorder(recording, host.name().value(), broker::image));
+        broker.requests()
+                .showTo(new WireRecorder(
+                        recording,
+                        host.name().value(),
+                        broker::image,
+                        (group, subtopology) -> BrokerGroups.inputs(broker, group, subtopology)));
         return new BrokerProgram(broker);
     }
 

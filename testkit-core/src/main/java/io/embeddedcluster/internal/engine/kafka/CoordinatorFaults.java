@@ -12,6 +12,14 @@ public interface CoordinatorFaults {
     /** Adds a consumer that reads nothing. Returns the function with which it leaves; empty unless the members of the group are plain consumers. */
     Optional<Runnable> addMember(String groupId);
 
+    /** Ends the share sessions of a member at all running brokers, as a lost connection does. So its records are available again. */
+    void endShareSessions(String groupId, String memberId);
+
+    /** Lets the locks of some members of a share group time out, and returns whether there was one; needs {@link KafkaCapability#SHARE_LOCKS}. */
+    default boolean endLocks(String groupId, Predicate<String> memberIds) {
+        throw new IllegalStateException("the engine cannot end the locks of share groups");
+    }
+
     /** Aborts a transaction, and returns whether it was open. */
     boolean timeOut(String transactionalId);
 

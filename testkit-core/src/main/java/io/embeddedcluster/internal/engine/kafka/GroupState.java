@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A consumer group, as its coordinator knows it.
+ * A group, as its coordinator knows it.
  *
  * @param coordinator node id of the broker that coordinates the group
- * @param protocol {@code classic} or {@code consumer}
+ * @param protocol {@code classic}, {@code consumer}, {@code streams} or {@code share}
  * @param state Kafka's name of the state, as in {@code Stable}
  * @param epoch the generation of a classic group, else the group epoch
  * @param members the members, in the order in which they joined
@@ -26,6 +26,19 @@ public record GroupState(
     public GroupState {
         members = List.copyOf(members);
         committed = List.copyOf(committed);
+    }
+
+    /** {@return whether the members share the records of their partitions} */
+    public boolean isShareGroup() {
+        return protocol.equals("share");
+    }
+
+    /** {@return whether each member has its assignment} Kafka calls a share group stable while its first assignment is still empty. */
+    public boolean isStable() {
+        return state.equals("Stable")
+                && !(isShareGroup()
+                        && members.stream()
+                                .anyMatch(member -> member.assignment().isEmpty()));
     }
 
     /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The consumer groups of a cluster. Threading: any thread but an event loop. */
+/** The groups of a cluster, of all protocols. Threading: any thread but an event loop. */
 public interface Groups {
 
     /**
@@ -18,4 +18,13 @@ public interface Groups {
 
     /** {@return all groups that have a coordinator now, sorted by id} */
     List<GroupState> groups();
+
+    /** {@return the partitions for which a share group has a state, in any order; empty if the group has no coordinator now} */
+    Optional<List<SharePartitionState>> sharePartitions(String groupId);
+
+    /** Deletes the groups without members, and the configs of all groups. Does nothing if the cluster also serves others than the test. */
+    void deleteUnused();
+
+    /** Throws an {@link UnsupportedOperationException} if the engine cannot see share groups. */
+    default void requireShareGroups() {}
 }

@@ -46,5 +46,7 @@ public enum KafkaCapability implements Capability {
     EXTRA_LISTENERS,
 
     /** The engine expels and adds members of groups, lets transactions time out, and fences producers. */
-    COORDINATOR_FAULTS
+    COORDINATOR_FAULTS,
+    /** The engine shows which member of a share group holds which record, and ends these locks. */
+    SHARE_LOCKS
 }

@@ -20,7 +20,7 @@ public final class KafkaVocabulary implements Vocabulary {
             client-refused client-reset client-throttled connection-closed container-expired controller-elected
             controller-resigned coordinator-began disk-sync-failed fetcher-disconnected follower-append-refused
             follower-began group-rebalanced isr-changed leader-began leader-elected leader-ended leader-lost
-            leadership-listener-failed log-cleaned log-deleted log-kept log-not-cleaned log-recovered
+            leadership-listener-failed locks-end log-cleaned log-deleted log-kept log-not-cleaned log-recovered
             log-restarted log-set-aside log-truncated malformed-request member-expel member-expelled member-left producer-fence
             offset-lookup-failed old-segments-deleted quorum-not-serving quorum-read-only quorum-remark
             quorum-serving quota-removed quota-set replicas-changed request-refused response-too-long
@@ -35,6 +35,7 @@ public final class KafkaVocabulary implements Vocabulary {
     public Set<String> momentaryFaults() {
         return Set.of(
                 "member-expel",
+                "locks-end",
                 "producer-fence",
                 "transaction-time-out",
                 "session-expire",
@@ -69,6 +70,7 @@ public final class KafkaVocabulary implements Vocabulary {
 
     @Override
     public void readGroups(List<JournalEntry> journal, List<Operation> operations, Members groups) {
+        ShareLocks.read(journal, operations, groups);
         for (Operation operation : operations) {
             if (operation.function().equals("assign") && operation.outcome() == Outcome.OK) {
                 groups.owns(

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.real;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
 import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
+import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.Groups;
 import io.embeddedcluster.internal.engine.kafka.TransactionSnapshot;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
@@ -16,6 +17,12 @@ import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdRequest;
 import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdResponse;
 import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatResponse;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatResponse;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,6 +34,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.Node;
@@ -42,6 +50,12 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
 
     private static final short LEAVE_VERSION = 3;
     private static final short INIT_VERSION = 1;
+    private static final short SHARE_VERSION = 1;
+    private static final short STREAMS_VERSION = 0;
+
+    /** With this epoch, a member leaves its group or closes its share session. */
+    private static final int LAST_EPOCH = -1;
+
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
     private Optional<ConsumerGroupDescription> describe(String groupId) {
@@ -51,9 +65,66 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
                 .get(groupId));
     }
 
-    /** Kafka's admin client can remove only static members, or all members. */
     @Override
     public boolean expel(String groupId, Predicate<String> memberIds) {
+        return groups.group(groupId)
+                .filter(group -> group.isShareGroup() || group.protocol().equals("streams"))
+                .map(group -> group.members().stream()
+                                .map(GroupState.Member::memberId)
+                                .filter(memberIds)
+                                .filter(id -> leave(group, id))
+                                .count()
+                        > 0)
+                .orElseGet(() -> expelConsumers(groupId, memberIds));
+    }
+
+    private boolean leave(GroupState group, String memberId) {
+        return broker(group.coordinator())
+                .flatMap(broker -> group.isShareGroup()
+                        ? send(
+                                        broker,
+                                        ApiKey.SHARE_GROUP_HEARTBEAT,
+                                        SHARE_VERSION,
+                                        new ShareGroupHeartbeatRequest()
+                                                .groupId(group.groupId())
+                                                .memberId(memberId)
+                                                .memberEpoch(LAST_EPOCH),
+                                        ShareGroupHeartbeatResponse.TYPE)
+                                .map(ShareGroupHeartbeatResponse::errorCode)
+                        : send(
+                                        broker,
+                                        ApiKey.STREAMS_GROUP_HEARTBEAT,
+                                        STREAMS_VERSION,
+                                        new StreamsGroupHeartbeatRequest()
+                                                .groupId(group.groupId())
+                                                .memberId(memberId)
+                                                .memberEpoch(LAST_EPOCH),
+                                        StreamsGroupHeartbeatResponse.TYPE)
+                                .map(StreamsGroupHeartbeatResponse::errorCode))
+                .equals(Optional.of(ErrorCode.NONE.code()));
+    }
+
+    @Override
+    public void endShareSessions(String groupId, String memberId) {
+        ShareAcknowledgeRequest last = new ShareAcknowledgeRequest()
+                .groupId(groupId)
+                .memberId(memberId)
+                .shareSessionEpoch(LAST_EPOCH);
+        brokers()
+                .forEach(broker ->
+                        send(broker, ApiKey.SHARE_ACKNOWLEDGE, SHARE_VERSION, last, ShareAcknowledgeResponse.TYPE));
+    }
+
+    private Stream<Node> brokers() {
+        return admin.ask(admin.client().describeCluster().nodes()).stream().flatMap(Collection::stream);
+    }
+
+    private Optional<Node> broker(int id) {
+        return brokers().filter(broker -> broker.id() == id).findFirst();
+    }
+
+    /** Kafka's admin client can remove only static members, or all members. */
+    private boolean expelConsumers(String groupId, Predicate<String> memberIds) {
         return describe(groupId)
                 .flatMap(group -> {
                     List<LeaveGroupRequest.MemberIdentity> members = group.members().stream()
@@ -119,10 +190,7 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
         InitProducerIdRequest request = new InitProducerIdRequest()
                 .transactionalId(present.transactionalId())
                 .transactionTimeoutMs(Math.toIntExact(present.timeout().toMillis()));
-        return admin.ask(admin.client().describeCluster().nodes()).stream()
-                .flatMap(Collection::stream)
-                .filter(broker -> broker.id() == present.coordinator())
-                .findFirst()
+        return broker(present.coordinator())
                 .flatMap(broker ->
                         send(broker, ApiKey.INIT_PRODUCER_ID, INIT_VERSION, request, InitProducerIdResponse.TYPE))
                 .map(InitProducerIdResponse::errorCode);

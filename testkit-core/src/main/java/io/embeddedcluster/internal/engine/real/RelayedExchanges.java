@@ -24,6 +24,7 @@ import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import io.embeddedcluster.internal.kafka.wire.message.MetadataResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
 import java.nio.ByteBuffer;
@@ -91,6 +92,8 @@ final class RelayedExchanges {
                 topics.learn(read(known, response, MetadataResponse.TYPE));
             } else if (body instanceof FetchRequest fetch) {
                 topics.learn(fetch, read(known, response, FetchResponse.TYPE));
+            } else if (body instanceof ShareFetchRequest fetch) {
+                topics.learn(fetch);
             } else if (body instanceof DeleteTopicsRequest deletion) {
                 deletionAsked(deletion);
             } else if (body instanceof ProduceRequest produce) {

@@ -3,11 +3,13 @@ package io.embeddedcluster.internal.engine.real;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.kafka.model.Uuid;
+import io.embeddedcluster.internal.kafka.server.MemberIds;
 import io.embeddedcluster.internal.kafka.server.RequestSubjects;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import io.embeddedcluster.internal.kafka.wire.message.MetadataResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +32,9 @@ final class RelayedTopics {
     private final Map<Uuid, String> names = new TreeMap<>();
     private final Map<String, Uuid> ids = new TreeMap<>();
     private final Map<List<Object>, Integer> leaderEpochs = new LinkedHashMap<>();
-    private final Map<Integer, SortedSet<RequestSubject>> sessions = new LinkedHashMap<>() {
+    private final Map<Object, SortedSet<RequestSubject>> sessions = new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Integer, SortedSet<RequestSubject>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Object, SortedSet<RequestSubject>> eldest) {
             return size() > MOST_SESSIONS;
         }
     };
@@ -72,17 +74,27 @@ final class RelayedTopics {
     /** Remembers the topics of a fetch session. Later requests of the session name only changes. */
     void learn(FetchRequest request, FetchResponse response) {
         if (response.sessionId() != 0) {
-            RequestSubjects named = new RequestSubjects(this::name);
-            request.tellSubjects(named);
-            sessions.computeIfAbsent(response.sessionId(), id -> new TreeSet<>())
-                    .addAll(named.all());
+            learn(response.sessionId(), request);
         }
     }
 
-    /** {@return the topics of the fetch session to which a request belongs} */
+    /** Remembers the topics of a share session. */
+    void learn(ShareFetchRequest request) {
+        learn(MemberIds.of(request), request);
+    }
+
+    private void learn(Object session, WireMessage request) {
+        RequestSubjects named = new RequestSubjects(this::name);
+        request.tellSubjects(named);
+        sessions.computeIfAbsent(session, id -> new TreeSet<>()).addAll(named.all());
+    }
+
+    /** {@return the topics of the fetch session or the share session to which a request belongs} */
     SortedSet<RequestSubject> inSession(WireMessage request) {
         return request instanceof FetchRequest fetch
                 ? sessions.getOrDefault(fetch.sessionId(), new TreeSet<>())
-                : new TreeSet<>();
+                : request instanceof ShareFetchRequest
+                        ? sessions.getOrDefault(MemberIds.of(request), new TreeSet<>())
+                        : new TreeSet<>();
     }
 }

@@ -34,12 +34,19 @@ final class ServerConfigs {
     private static final Map<String, String> FAST = Map.ofEntries(
             Map.entry(SESSION_TIMEOUT, "2000"),
             Map.entry("group.initial.rebalance.delay.ms", "50"),
+            Map.entry("group.share.assignment.interval.ms", "0"),
+            Map.entry("group.streams.assignment.interval.ms", "0"),
+            Map.entry("group.streams.initial.rebalance.delay.ms", "0"),
             Map.entry(IMBALANCE_INTERVAL, "1"),
             Map.entry("log.flush.start.offset.checkpoint.interval.ms", "200"),
             Map.entry("replica.high.watermark.checkpoint.interval.ms", "200"),
             Map.entry("replica.lag.time.max.ms", "3000"),
             Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "100"),
             Map.entry(UNCLEAN_INTERVAL, "1000"));
+
+    /** The lowest limits that Kafka allows for the times of groups. */
+    private static final Map<String, String> LEAST_MILLIS =
+            Map.of("heartbeat.interval.ms", "1", "session.timeout.ms", "1", "record.lock.duration.ms", "1000");
 
     /** In Kafka, these are features of the cluster, which the format of the disks sets. */
     private static final List<String> FEATURES = List.of("eligible.leader.replicas.version", "transaction.version");
@@ -166,16 +173,16 @@ final class ServerConfigs {
     private static void fitLimits(Map<String, String> configs) {
         ToLongFunction<String> number =
                 name -> Long.parseLong(configs.getOrDefault(name, "0").strip());
-        configs.putIfAbsent(
-                "group.consumer.heartbeat.interval.ms",
-                configs.getOrDefault("group.consumer.min.heartbeat.interval.ms", "100"));
-        for (String time : List.of("heartbeat.interval.ms", "session.timeout.ms")) {
-            if (configs.containsKey("group.consumer." + time)) {
-                configs.putIfAbsent("group.consumer.min." + time, "1");
-                configs.putIfAbsent(
-                        "group.consumer.max." + time,
-                        String.valueOf(Math.max(60_000, number.applyAsLong("group.consumer." + time))));
-            }
+        for (String kind : List.of("group.consumer.", "group.share.", "group.streams.")) {
+            configs.putIfAbsent(
+                    kind + "heartbeat.interval.ms", configs.getOrDefault(kind + "min.heartbeat.interval.ms", "100"));
+            LEAST_MILLIS.forEach((time, least) -> {
+                if (configs.containsKey(kind + time)) {
+                    configs.putIfAbsent(kind + "min." + time, least);
+                    configs.putIfAbsent(
+                            kind + "max." + time, String.valueOf(Math.max(60_000, number.applyAsLong(kind + time))));
+                }
+            });
         }
         for (String interval : List.of(IMBALANCE_INTERVAL, UNCLEAN_INTERVAL)) {
             configs.put(interval, String.valueOf(Math.max(1, number.applyAsLong(interval))));

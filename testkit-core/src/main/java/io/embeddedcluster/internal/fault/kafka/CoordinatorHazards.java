@@ -3,11 +3,13 @@ package io.embeddedcluster.internal.fault.kafka;
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.SPARES_INPUT;
 
 import io.embeddedcluster.internal.engine.kafka.GroupState;
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.Scene;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The hazards for the members of groups, and for transactions. */
 record CoordinatorHazards(KafkaEngine engine) {
@@ -16,7 +18,25 @@ record CoordinatorHazards(KafkaEngine engine) {
     private static final Predicate<String> WORK = Hazard.anyOf("FETCH", Hazard.EFFECT);
 
     List<Hazard> all() {
-        return List.of(
+        return Stream.concat(
+                        ofCoordinators(),
+                        engine.capabilities().contains(KafkaCapability.SHARE_LOCKS) ? ofLocks() : Stream.empty())
+                .toList();
+    }
+
+    /** An acknowledgement can also travel with the next fetch, which is no moment before its answer. */
+    private Stream<Hazard> ofLocks() {
+        String story = "the locks of the member ended before its acknowledgement";
+        return Stream.of(
+                        Hazard.after("end-locks", 2, story, Hazard.anyOf("SHARE_FETCH")),
+                        Hazard.before("end-locks", 2, story, Hazard.anyOf("SHARE_ACKNOWLEDGE")))
+                .map(hazard -> hazard.does(scene -> groups(scene)
+                        .forEach(group -> engine.coordinatorFaults()
+                                .endLocks(group, scene.request().member()::equals))));
+    }
+
+    private Stream<Hazard> ofCoordinators() {
+        return Stream.of(
                 Hazard.before("expel-member", 2, "the coordinator expelled the member", COMMITS)
                         .does(this::expel),
                 Hazard.after("expel-members", 3, "the coordinator expelled the members of the group", WORK)

@@ -49,12 +49,8 @@ record KafkaDisruptions(KafkaEngine engine, ActiveFaults active) {
     /** A member must have got its partitions again, or a series of faults would keep it from all work. */
     private List<GroupState> stableGroups() {
         return engine.groups().groups().stream()
-                .filter(group -> !group.members().isEmpty() && isStable(group))
+                .filter(group -> !group.members().isEmpty() && group.isStable())
                 .toList();
-    }
-
-    private static boolean isStable(GroupState group) {
-        return group.state().equals("Stable");
     }
 
     private Optional<Begun> expel(RandomGenerator random) {
@@ -82,7 +78,7 @@ record KafkaDisruptions(KafkaEngine engine, ActiveFaults active) {
     private boolean hasRebalanced(GroupState before) {
         return engine.groups()
                 .group(before.groupId())
-                .filter(now -> now.epoch() > before.epoch() && isStable(now))
+                .filter(now -> now.epoch() > before.epoch() && now.isStable())
                 .isPresent();
     }
 

@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import java.util.Optional;
 
-/** Disturbs one consumer group. */
+/** Disturbs one group. */
 record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId) implements GroupFaults {
 
     private CoordinatorFaults coordinator() {
@@ -55,5 +55,16 @@ record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId)
         return coordinator()
                 .addMember(groupId)
                 .map(leaving -> active.add("another member in group " + groupId, Disturbance.of(() -> 1, leaving)));
+    }
+
+    @Override
+    public void endLocks() {
+        active.require(KafkaCapability.SHARE_LOCKS, "ending the locks of group " + groupId);
+        if (!coordinator().endLocks(groupId, memberId -> true)) {
+            throw new IllegalStateException(
+                    "no member of group " + groupId
+                            + " holds a record (expected: a share group that has locks, as cluster.shareGroup(id).locks() shows)");
+        }
+        engine.record("locks-end", "group=" + groupId);
     }
 }

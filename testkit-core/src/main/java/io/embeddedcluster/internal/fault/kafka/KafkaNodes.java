@@ -32,6 +32,6 @@ public interface KafkaNodes {
         return Stream.<ClusterNode>concat(brokers().stream(), quorum().stream()).toList();
     }
 
-    /** {@return whether there are groups, and each group has committed all records of its partitions} */
+    /** {@return whether there are groups, and each group has committed or finished all records of its partitions} */
     boolean haveGroupsReadAll();
 }

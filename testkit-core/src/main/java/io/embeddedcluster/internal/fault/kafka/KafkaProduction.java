@@ -32,7 +32,7 @@ final class KafkaProduction extends Production {
             Set.of("CREATE", "CREATE2", "CREATE_CONTAINER", "CREATE_TTL", "SET_DATA", "DELETE", "MULTI");
     static final Set<String> ZNODE_READS = Set.of("GET_DATA", "GET_CHILDREN", "GET_CHILDREN2", "EXISTS");
     private static final Set<String> CONFIRMING =
-            Set.of("OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "END_TXN", EdgeRequest.MESSAGE);
+            Set.of("OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "END_TXN", "SHARE_ACKNOWLEDGE", EdgeRequest.MESSAGE);
 
     private final KafkaNodes nodes;
     private final KafkaEngine engine;
@@ -83,7 +83,7 @@ final class KafkaProduction extends Production {
     public RequestRole role(String api) {
         return switch (api) {
             case "PRODUCE" -> RequestRole.SENDS;
-            case "FETCH" -> RequestRole.RECEIVES;
+            case "FETCH", "SHARE_FETCH" -> RequestRole.RECEIVES;
             default ->
                 ZNODE_WRITES.contains(api)
                         ? RequestRole.WRITES
@@ -129,6 +129,10 @@ final class KafkaProduction extends Production {
     public void expire(EdgeRequest request) {
         if (can(KafkaCapability.COORDINATOR_FAULTS)) {
             request.named(TRANSACTION).forEach(engine.coordinatorFaults()::timeOut);
+            if (request.api().startsWith("SHARE_")) {
+                request.named(GROUP)
+                        .forEach(group -> engine.coordinatorFaults().endShareSessions(group, request.member()));
+            }
             request.named(GROUP).forEach(group -> engine.coordinatorFaults().expel(group, request.member()::equals));
         }
         if (request.session() != 0 && can(KafkaCapability.SESSION_FAULTS)) {
@@ -150,8 +154,7 @@ final class KafkaProduction extends Production {
 
     @Override
     public boolean isCalm() {
-        return groups().stream()
-                .allMatch(group -> group.members().isEmpty() || group.state().equals("Stable"));
+        return groups().stream().allMatch(group -> group.members().isEmpty() || group.isStable());
     }
 
     @Override

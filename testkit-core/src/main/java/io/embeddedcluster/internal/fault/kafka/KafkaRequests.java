@@ -49,15 +49,26 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
                 EnumSet.of(Subject.CLIENT_ID, Subject.TOPIC, Subject.GROUP, Subject.TRANSACTIONAL_ID);
             case FIND_COORDINATOR, ADD_OFFSETS_TO_TXN ->
                 EnumSet.of(Subject.CLIENT_ID, Subject.GROUP, Subject.TRANSACTIONAL_ID);
-            case OFFSET_COMMIT, OFFSET_FETCH, OFFSET_DELETE, CONSUMER_GROUP_HEARTBEAT ->
-                EnumSet.of(Subject.CLIENT_ID, Subject.TOPIC, Subject.GROUP);
+            case OFFSET_COMMIT,
+                    OFFSET_FETCH,
+                    OFFSET_DELETE,
+                    CONSUMER_GROUP_HEARTBEAT,
+                    SHARE_GROUP_HEARTBEAT,
+                    SHARE_FETCH,
+                    SHARE_ACKNOWLEDGE,
+                    STREAMS_GROUP_HEARTBEAT,
+                    DESCRIBE_SHARE_GROUP_OFFSETS,
+                    ALTER_SHARE_GROUP_OFFSETS,
+                    DELETE_SHARE_GROUP_OFFSETS -> EnumSet.of(Subject.CLIENT_ID, Subject.TOPIC, Subject.GROUP);
             case JOIN_GROUP,
                     HEARTBEAT,
                     LEAVE_GROUP,
                     SYNC_GROUP,
                     DESCRIBE_GROUPS,
                     DELETE_GROUPS,
-                    CONSUMER_GROUP_DESCRIBE -> EnumSet.of(Subject.CLIENT_ID, Subject.GROUP);
+                    CONSUMER_GROUP_DESCRIBE,
+                    SHARE_GROUP_DESCRIBE,
+                    STREAMS_GROUP_DESCRIBE -> EnumSet.of(Subject.CLIENT_ID, Subject.GROUP);
             case INIT_PRODUCER_ID, END_TXN, DESCRIBE_TRANSACTIONS ->
                 EnumSet.of(Subject.CLIENT_ID, Subject.TRANSACTIONAL_ID);
             case FETCH,

@@ -20,7 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The hazards for the records of a producer. */
+/** The hazards for the records of a producer, and for the acknowledgements of a share consumer. */
 record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
 
     private static final Predicate<String> PRODUCE = Hazard.anyOf("PRODUCE");
@@ -45,6 +45,16 @@ record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
                             PRODUCE)
                     .does(this::loseLeader)
                     .with(SPARES_INPUT));
+            all.add(Hazard.before(
+                            "lose-leader",
+                            3,
+                            "{node} died, and the new leader did not know the locks of the records",
+                            Hazard.anyOf("SHARE_ACKNOWLEDGE"))
+                    .decides(new Verdict.Drop())
+                    .does(scene -> {
+                        replace(scene);
+                        scene.node().start();
+                    }));
             all.add(Hazard.before(
                             "lose-last-replica",
                             4,
@@ -76,13 +86,19 @@ record ProduceHazards(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
         try (split) {
             scene.release();
             scene.sleep(ANSWER);
-            leader.kill();
-            scene.await(
-                    ELECTION_LIMIT,
-                    () -> metadata().partitions().stream()
-                            .noneMatch(partition -> partition.leader().equals(OptionalInt.of(leader.id()))));
+            replace(scene);
         }
         leader.start();
+    }
+
+    /** Kills the node of the request, and waits until it leads nothing. */
+    private void replace(Scene scene) {
+        ClusterNode leader = scene.node();
+        leader.kill();
+        scene.await(
+                ELECTION_LIMIT,
+                () -> metadata().partitions().stream()
+                        .noneMatch(partition -> partition.leader().equals(OptionalInt.of(leader.id()))));
     }
 
     /**

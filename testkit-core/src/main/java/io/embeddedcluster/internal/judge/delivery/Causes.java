@@ -23,6 +23,8 @@ final class Causes {
             "group-rebalanced",
             "member-left",
             "member-expelled",
+            "records-released",
+            "records-archived",
             "transaction-aborted");
 
     private final CauseSearch search;

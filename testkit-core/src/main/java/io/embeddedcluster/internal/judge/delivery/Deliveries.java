@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Fetched;
@@ -25,8 +26,8 @@ final class Deliveries {
     private final Evidence evidence;
     private final Tenures tenures;
     private final Commits commits;
-    private final Map<PartitionId, List<PartitionReader>> readers = new HashMap<>();
-    private final Map<PartitionId, List<PartitionReader>> workers = new HashMap<>();
+    private final Map<PartitionId, List<Recipient>> readers = new HashMap<>();
+    private final Map<PartitionId, List<Recipient>> workers = new HashMap<>();
 
     /** A record and the time of its first effect. */
     record Work(InputRecord record, long micros) {}
@@ -42,9 +43,11 @@ final class Deliveries {
         if (!evidence.hasHistory()) {
             return onlyInLog(records);
         }
+        long firstMicros = first.call().beginMicros();
         long micros = second.call().beginMicros();
         List<InputRecord> fetched = records.stream()
-                .filter(record -> !fetches(record, micros).isEmpty())
+                .filter(record -> !fetches(record, micros).isEmpty()
+                        || sharers(record, micros).findAny().isPresent())
                 .limit(2)
                 .toList();
         if (fetched.size() > 1) {
@@ -55,19 +58,19 @@ final class Deliveries {
                     + " since it began");
         }
         InputRecord record = fetched.get(0);
-        List<PartitionReader> possible = readers(record).stream()
-                .filter(reader ->
-                        reader.deliveries(record.offset(), micros).findAny().isPresent())
+        List<Recipient> possible = readers(record).stream()
+                .filter(reader -> reader.hasGot(record.offset(), micros))
                 .toList();
         if (possible.size() > 1) {
             return several(
                     possible,
-                    reader -> reader.repetition(record, micros, commits)
+                    reader -> reader.repetition(record, firstMicros, micros, commits)
                             .orElseGet(() -> Reason.of("it fetched " + record + " once")));
         }
         return possible.stream()
-                .flatMap(reader -> reader.repetition(record, micros, commits).stream())
+                .flatMap(reader -> reader.repetition(record, firstMicros, micros, commits).stream())
                 .findFirst()
+                .or(() -> sharers(record, micros).findFirst().map(group -> group.once(record, firstMicros, micros)))
                 .orElseGet(() -> fetchedOnce(record, fetches(record, micros).get(0), first));
     }
 
@@ -117,7 +120,7 @@ final class Deliveries {
         if (!evidence.hasHistory()) {
             return onlyInLog(List.of(record));
         }
-        List<PartitionReader> possible = workers.computeIfAbsent(
+        List<Recipient> possible = workers.computeIfAbsent(
                 record.log().partition(), partition -> workers(readers(record), done.apply(partition)));
         if (possible.isEmpty()) {
             return Reason.of("no consumer has fetched " + record + " since the history began");
@@ -128,22 +131,20 @@ final class Deliveries {
     }
 
     /** {@return the readers that had fetched each record before its effect; all readers if no single reader explains the effects} */
-    private static List<PartitionReader> workers(List<PartitionReader> readers, List<Work> done) {
-        List<PartitionReader> inTime = readers.stream()
+    private static List<Recipient> workers(List<Recipient> readers, List<Work> done) {
+        List<Recipient> inTime = readers.stream()
                 .filter(reader -> done.stream()
-                        .allMatch(work -> reader.deliveries(work.record().offset(), work.micros())
-                                .findAny()
-                                .isPresent()))
+                        .allMatch(work -> reader.hasGot(work.record().offset(), work.micros())))
                 .toList();
         return inTime.isEmpty() ? readers : inTime;
     }
 
-    private static Reason several(List<PartitionReader> readers, Function<PartitionReader, Reason> account) {
+    private static Reason several(List<Recipient> readers, Function<Recipient, Reason> account) {
         StringBuilder text = new StringBuilder("the history does not show whether ")
-                .append(readers.stream().map(PartitionReader::name).collect(Collectors.joining(" or ")))
+                .append(readers.stream().map(Recipient::name).collect(Collectors.joining(" or ")))
                 .append(" does this work");
         List<Call> calls = new ArrayList<>();
-        for (PartitionReader reader : readers) {
+        for (Recipient reader : readers) {
             Reason reason = account.apply(reader);
             text.append(". Of ").append(reader.name()).append(": ").append(reason.text());
             calls.addAll(reason.calls());
@@ -161,6 +162,16 @@ final class Deliveries {
                 .findFirst()
                 .map(fetch -> Reason.of(
                         Story.fetched(fetch) + " " + record + " with isolation.level=read_uncommitted", fetch.call()))
+                .or(() -> sharers(record, effect.call().beginMicros())
+                        .findFirst()
+                        .map(group -> {
+                            Acquired delivery = group.deliveries(record.offset(), Long.MAX_VALUE)
+                                    .get(0);
+                            return Reason.of(
+                                    ShareReader.acquired(delivery, record.toString())
+                                            + "; a share group gets aborted records, unless it has the group config share.isolation.level=read_committed",
+                                    delivery.call());
+                        }))
                 .orElseGet(() ->
                         Reason.of("no consumer had fetched " + record + " with isolation.level=read_uncommitted"));
     }
@@ -172,6 +183,11 @@ final class Deliveries {
         }
         List<Fetched> first = fetches(earlier, late.call().beginMicros());
         List<Fetched> second = fetches(later, late.call().beginMicros());
+        Optional<ShareReader> sharer =
+                sharers(earlier, late.call().beginMicros()).findFirst();
+        if (sharer.isPresent()) {
+            return sharer.get().name() + " has got this record, and a share group keeps no order";
+        }
         if (first.isEmpty() || second.isEmpty()) {
             return "the history does not show which consumer has fetched them";
         }
@@ -191,9 +207,19 @@ final class Deliveries {
                         + " " + earlier;
     }
 
-    private List<PartitionReader> readers(InputRecord record) {
+    private List<Recipient> readers(InputRecord record) {
         return readers.computeIfAbsent(
-                record.log().partition(), partition -> PartitionReader.allOf(partition, tenures));
+                record.log().partition(),
+                partition -> Stream.<Recipient>concat(
+                                PartitionReader.allOf(partition, tenures).stream(),
+                                evidence.shareReaders(partition).stream())
+                        .toList());
+    }
+
+    /** {@return the share groups that have got a record before this time} */
+    private Stream<ShareReader> sharers(InputRecord record, long beforeMicros) {
+        return evidence.shareReaders(record.log().partition()).stream()
+                .filter(group -> group.hasGot(record.offset(), beforeMicros));
     }
 
     private List<Fetched> fetches(InputRecord record, long beforeMicros) {

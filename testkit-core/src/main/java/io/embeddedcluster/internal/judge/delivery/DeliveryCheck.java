@@ -48,6 +48,8 @@ public final class DeliveryCheck {
     private void partition(LeaderLog log, Resends resends) {
         new WriteChecker(evidence, log, resends, findings).check();
         evidence.reads(log.partition()).forEach(new ReadChecker(evidence, log, findings)::check);
+        evidence.shareReaders(log.partition())
+                .forEach(reader -> new ShareChecker(evidence, reader, log, findings).check());
     }
 
     private void offsets() {

@@ -1,14 +1,20 @@
 package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
+import io.embeddedcluster.internal.judge.operation.Acknowledged;
+import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Fetched;
+import io.embeddedcluster.internal.judge.operation.GroupReset;
 import io.embeddedcluster.internal.judge.operation.KafkaOperation;
 import io.embeddedcluster.internal.judge.operation.PartitionId;
 import io.embeddedcluster.internal.judge.operation.Produced;
 import io.embeddedcluster.internal.judge.operation.ProducerEpoch;
+import io.embeddedcluster.internal.judge.operation.ShareOperation;
 import io.embeddedcluster.internal.judge.operation.TransactionEnded;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +34,7 @@ public final class Evidence {
     private final Map<PartitionId, List<Fetched>> reads;
     private final Map<ProducerEpoch, List<TransactionEnded>> endings;
     private final Map<PartitionId, List<Send>> sends = new HashMap<>();
+    private final Map<PartitionId, List<ShareReader>> shareReaders = new HashMap<>();
     private final boolean mayCoordinatorsHaveLost;
     private final boolean hasHistory;
 
@@ -54,6 +61,39 @@ public final class Evidence {
         writes = grouped(Produced.class, Produced::partition);
         reads = grouped(Fetched.class, Fetched::partition);
         endings = grouped(TransactionEnded.class, TransactionEnded::producer);
+    }
+
+    /**
+     * Adds the share groups, and returns this evidence.
+     *
+     * @param states the partitions of each share group, read before the operations. Otherwise an acknowledgement in between would look like a loss
+     */
+    public Evidence withShareGroups(Map<String, List<SharePartitionState>> states) {
+        Map<GroupPartition, SharePartitionState> known = new LinkedHashMap<>();
+        states.forEach((group, partitions) -> partitions.forEach(state -> logs.keySet().stream()
+                .filter(id -> id.partition() == state.partition() && id.topic().equals(state.topic()))
+                .forEach(id -> known.put(new GroupPartition(group, id), state))));
+        Function<ShareOperation, GroupPartition> keyOf =
+                each -> new GroupPartition(each.member().group(), each.partition());
+        Map<GroupPartition, List<Acquired>> deliveries = grouped(Acquired.class, keyOf::apply);
+        Map<GroupPartition, List<Acknowledged>> acknowledgements = grouped(Acknowledged.class, keyOf::apply);
+        Map<String, List<GroupReset>> resets = grouped(GroupReset.class, GroupReset::group);
+        Stream.concat(known.keySet().stream(), deliveries.keySet().stream())
+                .distinct()
+                .forEach(key -> shareReaders
+                        .computeIfAbsent(key.partition(), first -> new ArrayList<>())
+                        .add(new ShareReader(
+                                key.group(),
+                                key.partition(),
+                                deliveries.getOrDefault(key, List.of()),
+                                acknowledgements.getOrDefault(key, List.of()),
+                                resets.getOrDefault(key.group(), List.of()),
+                                Optional.ofNullable(known.get(key)))));
+        return this;
+    }
+
+    List<ShareReader> shareReaders(PartitionId partition) {
+        return shareReaders.getOrDefault(partition, List.of());
     }
 
     /** {@return the evidence of an engine that does not record what its clients do} */

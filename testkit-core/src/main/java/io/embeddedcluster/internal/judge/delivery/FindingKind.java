@@ -26,9 +26,13 @@ public enum FindingKind {
     TORN_TRANSACTION,
     /** A consumer has got a batch that is not in the log; allowed after an unclean election. */
     UNCOMMITTED_READ,
+    /** A share group has got a record that it had accepted or rejected; allowed after a reset of the group, and after an unclean election. */
+    REDELIVERED_MESSAGE,
+    /** A share group has given up a record that no member has accepted or rejected in its deliveries; always allowed. */
+    ARCHIVED_RECORD,
     /** A batch was refused or not answered, is not in the log, and was not sent again; always allowed. */
     ABANDONED_WRITE,
-    /** A consumer has not got some records; allowed if the consumer itself has asked for a later offset. */
+    /** A consumer has not got some records; allowed if the consumer itself has asked for a later offset, and in a share group. */
     SKIPPED_RECORDS,
     /** A coordinator has returned an offset that a later commit had replaced; allowed from a former coordinator, and after an unclean election. */
     LOST_COMMIT,
@@ -40,7 +44,7 @@ public enum FindingKind {
     TWO_OWNERS,
     /** A consumer has got records of an aborted or open transaction as valid; allowed with {@code isolation.level=read_uncommitted}. */
     ABORTED_READ,
-    /** A member of a group has got records that an earlier owner of the partition had got; always allowed. */
+    /** A member of a group has got records that an earlier owner of the partition or of their lock had got; always allowed. */
     REDELIVERED_RECORDS,
     /** A client has committed a lower offset than its group had; always allowed. */
     COMMIT_WENT_BACK,

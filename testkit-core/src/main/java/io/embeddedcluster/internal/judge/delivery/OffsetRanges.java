@@ -13,12 +13,16 @@ final class OffsetRanges {
     private final NavigableMap<Long, Long> ranges = new TreeMap<>();
 
     void add(Fetched fetch) {
-        if (!fetch.hasRecords()) {
-            return;
+        if (fetch.hasRecords()) {
+            add(fetch.offset(), fetch.endOffset());
         }
-        Map.Entry<Long, Long> before = ranges.floorEntry(fetch.offset());
-        long first = before != null && before.getValue() >= fetch.offset() ? before.getKey() : fetch.offset();
-        long end = endOfRun(fetch.endOffset());
+    }
+
+    /** @param endOffset exclusive */
+    void add(long offset, long endOffset) {
+        Map.Entry<Long, Long> before = ranges.floorEntry(offset);
+        long first = before != null && before.getValue() >= offset ? before.getKey() : offset;
+        long end = endOfRun(endOffset);
         ranges.subMap(first, end).clear();
         ranges.put(first, end);
     }

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
  * @param group empty for a single consumer
  * @param fetches sorted by their beginning
  */
-record PartitionReader(String name, String group, List<Tenure> tenures, List<Fetched> fetches) {
-
+record PartitionReader(String name, String group, List<Tenure> tenures, List<Fetched> fetches) implements Recipient {
     /** {@return the readers of a partition} */
     static List<PartitionReader> allOf(PartitionId partition, Tenures tenures) {
         List<PartitionReader> readers = new ArrayList<>();
@@ -51,14 +50,19 @@ record PartitionReader(String name, String group, List<Tenure> tenures, List<Fet
     }
 
     /** {@return the fetches that have delivered a record before this time} */
-    Stream<Fetched> deliveries(long offset, long beforeMicros) {
+    private Stream<Fetched> deliveries(long offset, long beforeMicros) {
         return fetches.stream()
                 .takeWhile(fetch -> fetch.call().beginMicros() < beforeMicros)
                 .filter(fetch -> fetch.delivers(offset) && fetch.call().endMicros() < beforeMicros);
     }
 
-    /** {@return how far a record has come that has had no effect} */
-    Reason progress(InputRecord record, Commits commits) {
+    @Override
+    public boolean hasGot(long offset, long beforeMicros) {
+        return deliveries(offset, beforeMicros).findAny().isPresent();
+    }
+
+    @Override
+    public Reason progress(InputRecord record, Commits commits) {
         return deliveries(record.offset(), Long.MAX_VALUE)
                 .reduce((earlier, later) -> later)
                 .map(fetch -> afterFetch(record, fetch, commits))
@@ -132,9 +136,9 @@ record PartitionReader(String name, String group, List<Tenure> tenures, List<Fet
                         : tenure.client() + " asked for a later offset " + Story.at(later.call()));
     }
 
-    /** {@return why the reader has got a record twice before this time; empty if it has not} */
-    Optional<Reason> repetition(InputRecord record, long beforeMicros, Commits commits) {
-        List<Fetched> both = deliveries(record.offset(), beforeMicros).limit(2).toList();
+    @Override
+    public Optional<Reason> repetition(InputRecord record, long firstMicros, long secondMicros, Commits commits) {
+        List<Fetched> both = deliveries(record.offset(), secondMicros).limit(2).toList();
         if (both.size() < 2) {
             return Optional.empty();
         }

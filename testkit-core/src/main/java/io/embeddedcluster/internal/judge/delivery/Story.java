@@ -63,7 +63,11 @@ record Story(
 
     /** {@return the time of the answer, or else of the request, as the journal shows times} */
     static String at(Call call) {
-        return "at " + call.lastMicros() / MICROS_PER_MILLI + " ms";
+        return at(call.lastMicros());
+    }
+
+    static String at(long micros) {
+        return "at " + micros / MICROS_PER_MILLI + " ms";
     }
 
     /** {@return the beginning of a clause about a fetch} */

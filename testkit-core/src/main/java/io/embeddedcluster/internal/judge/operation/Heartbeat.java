@@ -4,7 +4,7 @@ import io.embeddedcluster.history.Operation;
 import java.util.List;
 
 /**
- * A member of a group with the consumer protocol (KIP-848) has sent a heartbeat.
+ * A member of a group with the consumer protocol (KIP-848) or the streams protocol (KIP-1071) has sent a heartbeat.
  *
  * @param namesPartitions whether the heartbeat says which partitions the member has; if not, they have not changed
  * @param owned these partitions

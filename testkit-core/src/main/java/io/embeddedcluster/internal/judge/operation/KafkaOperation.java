@@ -12,6 +12,8 @@ public sealed interface KafkaOperation
                 Assigned,
                 Heartbeat,
                 Left,
+                ShareOperation,
+                GroupReset,
                 TransactionEnded,
                 Effect,
                 QuorumOperation {

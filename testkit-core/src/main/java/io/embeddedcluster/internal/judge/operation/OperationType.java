@@ -19,6 +19,9 @@ record OperationType(Class<? extends KafkaOperation> type, BiFunction<Call, Oper
             new OperationType(Assigned.class, Assigned::read),
             new OperationType(Heartbeat.class, Heartbeat::read),
             new OperationType(Left.class, Left::read),
+            new OperationType(Acquired.class, Acquired::read),
+            new OperationType(Acknowledged.class, Acknowledged::read),
+            new OperationType(GroupReset.class, GroupReset::read),
             new OperationType(TransactionEnded.class, TransactionEnded::read),
             new OperationType(QuorumOperation.class, QuorumOperation::read));
 

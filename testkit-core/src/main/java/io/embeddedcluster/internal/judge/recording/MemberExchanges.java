@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.judge.operation.Member;
 import io.embeddedcluster.internal.judge.operation.PartitionId;
 import io.embeddedcluster.internal.kafka.coordinator.group.ConsumerProtocol;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.Exchange;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupHeartbeatRequest;
@@ -18,6 +19,10 @@ import io.embeddedcluster.internal.kafka.wire.message.JoinGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.JoinGroupResponse;
 import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatResponse;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatResponse;
 import io.embeddedcluster.internal.kafka.wire.message.SyncGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.SyncGroupResponse;
 import java.util.ArrayList;
@@ -25,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Records how consumers join and leave their groups, and which partitions they get. */
 final class MemberExchanges {
@@ -100,21 +106,82 @@ final class MemberExchanges {
         };
     }
 
-    /** KIP-848: a member joins with the epoch 0, and leaves with a negative epoch. */
-    private static KafkaOperation heartbeat(
-            Arrival arrival, Call call, ConsumerGroupHeartbeatRequest request, String memberId) {
-        Member member = member(request, memberId);
-        if (request.memberEpoch() <= 0) {
-            return request.memberEpoch() == 0 ? new Joined(call, member) : new Left(call, member, "");
+    /** Only a join and a leave count, because an assignment gives a member of a share group no right to any record. */
+    static Exchange heartbeat(Arrival arrival, ShareGroupHeartbeatRequest request) {
+        if (request.memberEpoch() > 0) {
+            return Exchange.NONE;
         }
-        List<ConsumerGroupHeartbeatRequest.TopicPartitions> owned = request.topicPartitions();
-        return owned == null
-                ? new Heartbeat(call, member, false, List.of())
-                : new Heartbeat(
+        Member member = new Member(request.groupId(), request.memberId(), false);
+        arrival.begin(List.of(heartbeat(arrival.call(), member, request.memberEpoch(), null)));
+        return response -> arrival.end(List.of(heartbeat(
+                arrival.answered(((ShareGroupHeartbeatResponse) response).errorCode()),
+                member,
+                request.memberEpoch(),
+                null)));
+    }
+
+    /**
+     * A member of a streams group has the input partitions of its active tasks.
+     *
+     * @param inputs returns the topics that a subtopology of this group reads
+     */
+    static Exchange heartbeat(
+            Arrival arrival, StreamsGroupHeartbeatRequest request, Function<String, List<String>> inputs) {
+        Member member = new Member(request.groupId(), request.memberId(), request.instanceId() != null);
+        List<StreamsGroupHeartbeatRequest.TaskIds> active = request.activeTasks();
+        List<PartitionId> owned = active == null
+                ? null
+                : active.stream()
+                        .flatMap(tasks -> partitions(arrival, inputs.apply(tasks.subtopologyId()), tasks.partitions()))
+                        .toList();
+        arrival.begin(List.of(heartbeat(arrival.call(), member, request.memberEpoch(), owned)));
+        return message -> {
+            StreamsGroupHeartbeatResponse response = (StreamsGroupHeartbeatResponse) message;
+            Call call = arrival.answered(response.errorCode());
+            List<KafkaOperation> operations =
+                    new ArrayList<>(List.of(heartbeat(call, member, request.memberEpoch(), owned)));
+            List<StreamsGroupHeartbeatResponse.TaskIds> assigned = response.activeTasks();
+            if (call.isOk() && assigned != null) {
+                operations.add(new Assigned(
                         call,
                         member,
-                        true,
-                        owned.stream()
+                        response.memberEpoch(),
+                        false,
+                        assigned.stream()
+                                .flatMap(tasks ->
+                                        partitions(arrival, inputs.apply(tasks.subtopologyId()), tasks.partitions()))
+                                .toList()));
+            }
+            arrival.end(operations);
+        };
+    }
+
+    /** The inputs of a task can have different numbers of partitions. */
+    private static Stream<PartitionId> partitions(Arrival arrival, List<String> topics, List<Integer> numbers) {
+        return topics.stream()
+                .flatMap(topic -> numbers.stream().map(number -> new TopicPartition(topic, number)))
+                .filter(partition -> arrival.image().partition(partition).isPresent())
+                .map(arrival::partition);
+    }
+
+    /** KIP-848: a member joins with the epoch 0, and leaves with a negative epoch. */
+    private static KafkaOperation heartbeat(Call call, Member member, int epoch, @Nullable List<PartitionId> owned) {
+        if (epoch <= 0) {
+            return epoch == 0 ? new Joined(call, member) : new Left(call, member, "");
+        }
+        return new Heartbeat(call, member, owned != null, owned == null ? List.of() : owned);
+    }
+
+    private static KafkaOperation heartbeat(
+            Arrival arrival, Call call, ConsumerGroupHeartbeatRequest request, String memberId) {
+        List<ConsumerGroupHeartbeatRequest.TopicPartitions> owned = request.topicPartitions();
+        return heartbeat(
+                call,
+                member(request, memberId),
+                request.memberEpoch(),
+                owned == null
+                        ? null
+                        : owned.stream()
                                 .flatMap(topic -> partitions(arrival, topic.topicId(), topic.partitions()))
                                 .toList());
     }

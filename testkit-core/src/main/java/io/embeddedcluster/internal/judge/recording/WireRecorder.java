@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.judge.recording;
 
 import io.embeddedcluster.internal.judge.operation.Call;
+import io.embeddedcluster.internal.judge.operation.GroupReset;
 import io.embeddedcluster.internal.judge.operation.KafkaOperation;
 import io.embeddedcluster.internal.judge.operation.ProducerEpoch;
 import io.embeddedcluster.internal.judge.operation.Sender;
@@ -10,7 +11,10 @@ import io.embeddedcluster.internal.kafka.server.Exchange;
 import io.embeddedcluster.internal.kafka.server.ExchangeObserver;
 import io.embeddedcluster.internal.kafka.server.RequestContext;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import io.embeddedcluster.internal.kafka.wire.message.AlterShareGroupOffsetsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ConsumerGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DeleteGroupsRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupOffsetsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.EndTxnRequest;
 import io.embeddedcluster.internal.kafka.wire.message.EndTxnResponse;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
@@ -19,30 +23,42 @@ import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetCommitRequest;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetFetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatRequest;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.SyncGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.TxnOffsetCommitRequest;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Records the requests of one run of a broker: produce, fetch, offsets, membership and the ends of transactions. Threading: its event loop. */
+/** Records the requests of one run of a broker: produce, fetch, offsets, acknowledgements, membership and the ends of transactions. Threading: its event loop. */
 public final class WireRecorder implements ExchangeObserver {
 
     private final Recording recording;
     private final String node;
     private final Supplier<MetadataImage> image;
+    private final BiFunction<String, String, List<String>> inputs;
     private @Nullable Positions positions;
 
     /**
      * Makes the recorder of a broker.
      *
      * @param image returns the broker's newest metadata
+     * @param inputs returns the topics that a subtopology reads, by the id of its streams group and its own id
      */
-    public WireRecorder(Recording recording, String node, Supplier<MetadataImage> image) {
+    public WireRecorder(
+            Recording recording,
+            String node,
+            Supplier<MetadataImage> image,
+            BiFunction<String, String, List<String>> inputs) {
         this.recording = recording;
         this.node = node;
         this.image = image;
+        this.inputs = inputs;
     }
 
     @Override
@@ -74,6 +90,30 @@ public final class WireRecorder implements ExchangeObserver {
         } else if (request instanceof EndTxnRequest end) {
             return endOfTransaction(arrival, end);
         }
+        return beginOfNewerGroup(arrival, request);
+    }
+
+    private Exchange beginOfNewerGroup(Arrival arrival, WireMessage request) {
+        if (request instanceof ShareFetchRequest fetch) {
+            return ShareExchange.of(arrival, fetch, image);
+        } else if (request instanceof ShareAcknowledgeRequest acknowledge) {
+            return ShareExchange.of(arrival, acknowledge, image);
+        } else if (request instanceof ShareGroupHeartbeatRequest heartbeat) {
+            return MemberExchanges.heartbeat(arrival, heartbeat);
+        } else if (request instanceof StreamsGroupHeartbeatRequest heartbeat) {
+            return MemberExchanges.heartbeat(
+                    arrival, heartbeat, subtopology -> inputs.apply(heartbeat.groupId(), subtopology));
+        } else if (request instanceof AlterShareGroupOffsetsRequest change) {
+            return reset(arrival, List.of(change.groupId()));
+        } else if (request instanceof DeleteShareGroupOffsetsRequest deletion) {
+            return reset(arrival, List.of(deletion.groupId()));
+        }
+        return request instanceof DeleteGroupsRequest deletion ? reset(arrival, deletion.groupsNames()) : Exchange.NONE;
+    }
+
+    /** A part of such a request can take effect whatever the answer says, so the history keeps no answer. */
+    private static Exchange reset(Arrival arrival, List<String> groups) {
+        groups.forEach(group -> arrival.recording().add(new GroupReset(arrival.call(), group)));
         return Exchange.NONE;
     }
 

@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.launcher.command;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.CommittedRecord;
+import io.embeddedcluster.EngineCapability;
+import io.embeddedcluster.ShareGroupView;
 import io.embeddedcluster.internal.command.CommandTable;
 import io.embeddedcluster.internal.command.Json;
 import io.embeddedcluster.internal.command.Quantities;
@@ -31,6 +33,7 @@ final class ViewCommands {
                 words -> cluster.coordinatorOf(words.get(0)).name());
         commands.ask("topic <name>", 1, words -> Json.of(cluster.topic(words.get(0))));
         commands.ask("group <id>", 1, words -> Json.of(cluster.group(words.get(0))));
+        commands.ask("share-group <id>", 1, words -> Json.of(parts(cluster.shareGroup(words.get(0)))));
         commands.ask("records <topic>", 1, words -> json(words.get(0), cluster.records(words.get(0))));
         commands.ask("all-records <topic>", 1, words -> json(words.get(0), cluster.allRecords(words.get(0))));
     }
@@ -51,6 +54,19 @@ final class ViewCommands {
             }
         }
         return json.append("]").toString();
+    }
+
+    private Map<String, Object> parts(ShareGroupView group) {
+        Map<String, Object> parts = new LinkedHashMap<>();
+        parts.put("id", group.id());
+        parts.put("coordinator", group.coordinator());
+        parts.put("epoch", group.epoch());
+        parts.put("members", group.members());
+        parts.put("partitions", group.partitions());
+        if (cluster.supports(EngineCapability.SHARE_LOCKS)) {
+            parts.put("locks", group.locks());
+        }
+        return parts;
     }
 
     private static Map<String, Object> parts(CommittedRecord each) {

@@ -31,6 +31,20 @@ final class WaitCommands {
                 1,
                 words -> cluster.await().group(words.get(0)).hasNoLag());
         conditions.order(
+                "share-members <group> <count>",
+                2,
+                words -> cluster.await()
+                        .shareGroup(words.get(0))
+                        .hasMembers(Quantities.count("count", words.get(1), 1)));
+        conditions.order(
+                "share-start-offsets <group>",
+                1,
+                words -> cluster.await().shareGroup(words.get(0)).hasStartOffsets());
+        conditions.order(
+                "share-no-lag <group>",
+                1,
+                words -> cluster.await().shareGroup(words.get(0)).hasNoLag());
+        conditions.order(
                 "completed <transactional-id>",
                 1,
                 words -> cluster.await().transaction(words.get(0)).isCompleted());

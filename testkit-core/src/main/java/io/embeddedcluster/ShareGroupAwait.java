@@ -1,0 +1,77 @@
+package io.embeddedcluster;
+
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import java.util.function.Predicate;
+
+/**
+ * Waits for a state of one share group. {@link ClusterAwait#shareGroup} makes it, and sets the deadline. After the deadline, each method
+ * throws a {@link TestkitException} that shows the last state of the group. Threading: any thread.
+ */
+public final class ShareGroupAwait {
+    private final ClusterAwait await;
+    private final Cluster cluster;
+    private final String group;
+
+    ShareGroupAwait(ClusterAwait await, Cluster cluster, String group) {
+        this.await = await;
+        this.cluster = cluster;
+        this.group = group;
+    }
+
+    /**
+     * Waits until the group has this number of members, and each member has a partition.
+     *
+     * @param count at least 1
+     */
+    public void hasMembers(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("count: " + count + " (expected: at least 1, or isEmpty())");
+        }
+        matches(
+                "has " + count + " members with partitions",
+                view -> view.isStable() && view.members().size() == count);
+    }
+
+    /**
+     * Waits until each partition of the group has a start offset. By default, a new group skips the records that are older than its first
+     * fetch; it gets all records that the test sends after this wait.
+     *
+     * @throws UnsupportedOperationException if the engine lacks {@link EngineCapability#SHARE_LOCKS}
+     */
+    public void hasStartOffsets() {
+        ClusterParts.of(cluster)
+                .engine()
+                .require(KafkaCapability.SHARE_LOCKS, "a wait for the start offsets of share group " + group);
+        matches(
+                "has start offsets",
+                view -> !view.partitions().isEmpty()
+                        && view.partitions().stream()
+                                .allMatch(partition -> partition.startOffset() != ShareGroupView.UNKNOWN));
+    }
+
+    /** Waits until the group has finished all records of its partitions. A record that the group has archived or skipped is finished too. */
+    public void hasNoLag() {
+        matches("has no lag", view -> !view.partitions().isEmpty() && view.lag() == 0);
+    }
+
+    /** Waits until the group exists and has no members. */
+    public void isEmpty() {
+        matches("has no members", view -> view.members().isEmpty());
+    }
+
+    /**
+     * Waits until the group exists and the condition is true for it.
+     *
+     * @param what the condition in words, for the message of a timeout, for example {@code "holds the first order"}
+     */
+    public void matches(String what, Predicate<ShareGroupView> condition) {
+        GroupViews views = cluster.groupViews();
+        await.until(
+                "share group " + group + " " + what,
+                () -> views.findShared(group).filter(condition).isPresent(),
+                () -> views.findShared(group)
+                        .map(view -> view + ": " + view.partitions())
+                        .orElseGet(() -> views.absence(group, true)));
+    }
+}
