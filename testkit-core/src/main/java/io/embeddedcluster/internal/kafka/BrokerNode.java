@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.kafka.controller.TopicAutoCreator;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupSettings;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
+import io.embeddedcluster.internal.kafka.coordinator.streams.StreamsGroups;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.MarkerSender;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionSettings;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionShard;
@@ -29,6 +30,7 @@ import io.embeddedcluster.internal.kafka.handler.login.LoginHandlers;
 import io.embeddedcluster.internal.kafka.handler.metadata.MetadataHandlers;
 import io.embeddedcluster.internal.kafka.handler.partitions.PartitionHandlers;
 import io.embeddedcluster.internal.kafka.handler.records.RecordHandlers;
+import io.embeddedcluster.internal.kafka.handler.streams.StreamsHandlers;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
 import io.embeddedcluster.internal.kafka.login.PrincipalRules;
@@ -151,6 +153,7 @@ public final class BrokerNode {
             imageChanged(after);
         });
         topicCreator = new TopicAutoCreator(host, tree, watcher, spec.config());
+        StreamsGroups streams = new StreamsGroups(spec.config(), watcher::image);
         groups = new CoordinatorRuntime<>(
                 TopicName.CONSUMER_OFFSETS,
                 host,
@@ -158,7 +161,7 @@ public final class BrokerNode {
                 watcher::image,
                 rules.coordinators(),
                 Duration.ofMillis(spec.config().intValue("offsets.commit.timeout.ms")),
-                context -> new GroupShard(context, GroupSettings.of(spec.config()), watcher::image));
+                context -> new GroupShard(context, GroupSettings.of(spec.config()), watcher::image, streams));
         watcher.listen((before, after) -> {
             if (!after.topicDeletions().equals(before.topicDeletions())) {
                 groups.all().forEach(GroupShard::topicsDeleted);
@@ -228,6 +231,7 @@ public final class BrokerNode {
                         replicas.appender(),
                         topicCreator::create,
                         delayed),
+                new StreamsHandlers(groups, streams, topicCreator),
                 new TransactionHandlers(
                         host.clock(),
                         image,

@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.kafka.znode.MetadataWatcher;
 import io.embeddedcluster.internal.kafka.znode.TopicCreation;
 import io.embeddedcluster.internal.kafka.znode.ZnodeStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,13 +74,41 @@ public final class TopicAutoCreator {
         if (isPossible && defaults.replicationFactor() > brokers.brokerCount()) {
             lacksBrokers(name, defaults.replicationFactor(), brokers.brokerCount());
         } else if (isPossible && !underWay.contains(name) && quota.test(defaults.partitionCount())) {
-            underWay.add(name);
             SortedMap<Integer, List<Integer>> replicas = brokers.assign(
                     defaults.partitionCount(), defaults.replicationFactor(), host.random("replica-assignment"));
-            TopicCreation creation = new TopicCreation(name, TopicIds.next(host), replicas, defaults.config());
-            tree.write(creation.changes(), written -> watcher.whenCaughtUp(() -> underWay.remove(name)));
+            write(name, new TopicCreation(name, TopicIds.next(host), replicas, defaults.config()));
         }
         return meanwhile;
+    }
+
+    /**
+     * Starts to create an internal topic of a streams group, unless that is running already.
+     *
+     * @param quota gets the number of partitions, and returns whether the client may create them now
+     * @return Kafka's message if the topic cannot be created
+     */
+    public Optional<String> create(NewTopic topic, IntPredicate quota) {
+        NewTopicRules rules = new NewTopicRules(host, () -> config);
+        if (underWay.contains(topic.name()) || watcher.image().topics().containsKey(topic.name())) {
+            return Optional.empty();
+        } else if (rules.exceedPartitionLimit(List.of(topic))) {
+            return Optional.ofNullable(NewTopicRules.tooMany().message());
+        }
+        try {
+            TopicCreation creation = rules.check(topic, Placement.of(watcher, config.release()));
+            if (!quota.test(creation.replicas().size())) {
+                return Optional.of("The throttling quota has been exceeded.");
+            }
+            write(topic.name(), creation);
+            return Optional.empty();
+        } catch (ApiException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+
+    private void write(String name, TopicCreation creation) {
+        underWay.add(name);
+        tree.write(creation.changes(), written -> watcher.whenCaughtUp(() -> underWay.remove(name)));
     }
 
     /** Writes the reason into the journal, because the client only retries and never learns the reason. */

@@ -6,7 +6,7 @@ package io.embeddedcluster.internal.kafka.rules;
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-98+-+Exactly+Once+Delivery+and+Transactional+Messaging KIP-98: Exactly Once Delivery and Transactional Messaging
  */
-public class CoordinatorRules {
+public class CoordinatorRules extends StreamsRules {
 
     /** Creates Kafka's rules. */
     public CoordinatorRules() {}
