@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.ClientsTestUtils;
 import org.apache.kafka.common.utils.AppInfoParser;
 import org.apache.kafka.streams.integration.utils.IntegrationTestUtils;
@@ -25,14 +25,21 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 public final class ApacheTests {
 
-    private static final Duration LIMIT = Duration.ofHours(1);
+    private static final Duration LIMIT = Duration.ofHours(2);
+    private static final Path PAGE = Path.of("docs", "apache-tests.md");
+    private static final String WRITE = "--write";
 
     private ApacheTests() {}
 
-    /** Takes parts of the names of test classes. Without them, all classes run, and the results go into the page in {@code docs}. */
+    /**
+     * Takes parts of the names of test classes, and prints the results. With {@value #WRITE}, it replaces the rows of these classes on the page
+     * in {@code docs} instead. Without names, all classes run, and the page gets only their results.
+     */
     public static void main(String[] args) throws Exception {
+        List<String> classes =
+                Stream.of(args).filter(argument -> !argument.equals(WRITE)).toList();
         Results results = new Results();
-        Thread run = new Thread(() -> LauncherFactory.create().execute(request(args), results), "tests");
+        Thread run = new Thread(() -> LauncherFactory.create().execute(request(classes), results), "tests");
         run.start();
         run.join(LIMIT.toMillis());
         List<Outcome> outcomes = results.outcomes();
@@ -48,32 +55,29 @@ public final class ApacheTests {
                 defects.add("passed, although reasons.txt expects a failure: " + outcome.test());
             }
         });
-        if (args.length == 0) {
+        ResultsPage page = new ResultsPage(AppInfoParser.getVersion(), outcomes);
+        if (classes.isEmpty()) {
             KnownReason.ALL.stream()
                     .filter(reason -> outcomes.stream().noneMatch(outcome -> reason.isAbout(outcome.test())))
                     .forEach(reason -> defects.add("reasons.txt names tests that do not exist: " + reason.tests()));
-            ResultsPage.write(Path.of("docs", "apache-tests.md"), AppInfoParser.getVersion(), outcomes);
+            page.write(PAGE);
+        } else if (List.of(args).contains(WRITE) && !run.isAlive()) {
+            page.keepOtherClassesOf(PAGE);
+            page.write(PAGE);
         } else {
-            System.out.println(ResultsPage.results(AppInfoParser.getVersion(), outcomes));
+            System.out.println(page);
         }
         defects.forEach(System.out::println);
         System.exit(outcomes.isEmpty() || !defects.isEmpty() ? 1 : 0); // some tests leave threads behind
     }
 
-    private static LauncherDiscoveryRequest request(String... classes) {
+    private static LauncherDiscoveryRequest request(List<String> classes) {
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(
                         selectClasspathRoots(Set.of(jarOf(IntegrationTestUtils.class), jarOf(ClientsTestUtils.class))))
                 .filters(
                         includeEngines("junit-jupiter"),
                         includeClassNamePatterns(".*(" + String.join("|", classes) + ").*"))
-                .configurationParameters(Map.of(
-                        "junit.jupiter.extensions.autodetection.enabled", "true",
-                        "junit.jupiter.execution.parallel.enabled", "true",
-                        "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
-                        "junit.jupiter.execution.parallel.config.strategy", "fixed",
-                        "junit.jupiter.execution.parallel.config.fixed.parallelism", "2",
-                        "junit.jupiter.execution.parallel.config.fixed.max-pool-size", "2"))
                 .build();
     }
 

@@ -17,14 +17,13 @@ public final class BrokersUnderTest implements AutoCloseable {
 
     private static final String PLUGIN = "metric.reporters";
 
-    /** Configs of memory, of KRaft and of streams groups, which tests about something else set too. */
+    /** Configs of memory, of KRaft and of logins between brokers, which tests about something else set too. */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "broker.heartbeat.interval.ms",
             "broker.session.timeout.ms",
             "group.coordinator.append.linger.ms",
-            "group.streams.assignment.interval.ms",
-            "group.streams.num.standby.replicas",
-            "log.cleaner.dedupe.buffer.size");
+            "log.cleaner.dedupe.buffer.size",
+            "sasl.mechanism.inter.broker.protocol");
 
     private static final Set<String> KNOWN_TO_REAL_BROKERS =
             KafkaConfig.configDef().names();
@@ -35,11 +34,13 @@ public final class BrokersUnderTest implements AutoCloseable {
     /**
      * Starts brokers whose ids begin at 0, as in Kafka's own tests.
      *
+     * @param builder has the users, if the test needs some
      * @param configs of all brokers
      * @param configsById of single brokers, which have priority, and of controllers, which have higher ids
      */
-    public BrokersUnderTest(int count, Map<?, ?> configs, Map<Integer, Map<String, String>> configsById) {
-        ClusterBuilder builder = Cluster.builder().brokers(count).firstBrokerId(0);
+    public BrokersUnderTest(
+            ClusterBuilder builder, int count, Map<?, ?> configs, Map<Integer, Map<String, String>> configsById) {
+        builder.brokers(count).firstBrokerId(0);
         configs.forEach((name, value) -> set(builder, "", name, value));
         configsById.forEach((id, own) -> {
             String prefix = id < count ? "broker-" + id + "." : ""; // each embedded broker can be the controller

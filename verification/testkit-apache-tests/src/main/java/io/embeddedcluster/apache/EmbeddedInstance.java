@@ -1,7 +1,10 @@
 package io.embeddedcluster.apache;
 
+import static org.mockito.Mockito.mock;
+
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.ClusterBuilder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +14,15 @@ import java.util.TreeMap;
 import kafka.server.ControllerServer;
 import kafka.server.KafkaBroker;
 import org.apache.kafka.clients.consumer.GroupProtocol;
+import org.apache.kafka.common.internals.Plugin;
 import org.apache.kafka.common.network.ListenerName;
-import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.test.ClusterInstance;
 import org.apache.kafka.common.test.api.ClusterConfig;
 import org.apache.kafka.common.test.api.Type;
+import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.fault.FaultHandlerException;
 import org.jspecify.annotations.Nullable;
+import scala.Option;
 
 /**
  * Embedded brokers as the tests of Kafka's clients use a cluster.
@@ -29,12 +34,14 @@ public final class EmbeddedInstance implements ClusterInstance {
     public static final String REPEATED = "differs from another run only in the place of KRaft controllers";
 
     private final ClusterConfig config;
+    private final Logins logins;
     private @Nullable BrokersUnderTest brokers;
     private Cluster cluster;
     private boolean isStopped;
 
     public EmbeddedInstance(ClusterConfig config) {
         this.config = config;
+        logins = new Logins(config);
     }
 
     @Override
@@ -42,12 +49,16 @@ public final class EmbeddedInstance implements ClusterInstance {
         if (brokers != null) {
             return;
         }
-        if (config.brokerSecurityProtocol() != SecurityProtocol.PLAINTEXT) {
+        if (config.brokerSecurityProtocol().name.endsWith("SSL")) {
             throw new UnsupportedOperationException("security protocol " + config.brokerSecurityProtocol());
         }
         Map<String, String> configs = new HashMap<>(config.serverProperties());
         config.features().forEach((feature, version) -> configs.put(feature.featureName(), version.toString()));
-        brokers = new BrokersUnderTest(config.numBrokers(), configs, config.perServerOverrideProperties());
+        ClusterBuilder builder = Cluster.builder();
+        if (logins.areNeeded()) {
+            logins.addTo(builder, configs);
+        }
+        brokers = new BrokersUnderTest(builder, config.numBrokers(), configs, config.perServerOverrideProperties());
         cluster = brokers.cluster();
     }
 
@@ -111,7 +122,7 @@ public final class EmbeddedInstance implements ClusterInstance {
     @Override
     public Map<Integer, KafkaBroker> brokers() {
         Map<Integer, KafkaBroker> objects = new TreeMap<>();
-        cluster.brokers().forEach(broker -> objects.put(broker.id(), BrokerObject.of(broker)));
+        cluster.brokers().forEach(broker -> objects.put(broker.id(), BrokerObject.of(cluster, broker)));
         return objects;
     }
 
@@ -120,9 +131,33 @@ public final class EmbeddedInstance implements ClusterInstance {
         return cluster.brokers().stream().map(BrokerObject::port).toList();
     }
 
+    /** Some tests reach the authorizer through a controller. Each other method of this controller throws an exception. */
     @Override
     public Map<Integer, ControllerServer> controllers() {
-        throw new UnsupportedOperationException("the object of a KRaft controller");
+        if (!logins.areNeeded()) {
+            throw new UnsupportedOperationException("the object of a KRaft controller");
+        }
+        return Map.of(cluster.controller().id(), mock(ControllerServer.class, call -> {
+            if (!call.getMethod().getName().equals("authorizerPlugin")) {
+                throw new UnsupportedOperationException("the object of a KRaft controller");
+            }
+            return Option.apply(Plugin.wrapInstance(new AuthorizerObject(cluster), null, Map::of));
+        }));
+    }
+
+    @Override
+    public List<Authorizer> authorizers() {
+        return List.of(new AuthorizerObject(cluster));
+    }
+
+    @Override
+    public Map<String, Object> setClientSaslConfig(Map<String, Object> configs) {
+        Map<String, Object> all = new HashMap<>(configs);
+        if (logins.areNeeded()) {
+            cluster.clientProperties(logins.userOfClients())
+                    .forEach((name, value) -> all.putIfAbsent(name.toString(), value));
+        }
+        return all;
     }
 
     @Override

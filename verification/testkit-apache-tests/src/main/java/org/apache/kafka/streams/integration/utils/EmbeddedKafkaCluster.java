@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.KafkaFuture;
@@ -55,13 +56,15 @@ public final class EmbeddedKafkaCluster {
         this.configs.put("transaction.state.log.min.isr", "1");
         this.configs.put("group.min.session.timeout.ms", "0");
         this.configs.put("group.initial.rebalance.delay.ms", "0");
+        this.configs.put("group.streams.min.session.timeout.ms", "100");
+        this.configs.put("group.streams.min.heartbeat.interval.ms", "100");
         this.configs.putAll(configs);
         this.configsById = configsById;
         time = new MockTime(startMillis, startNanos);
     }
 
     public void start() {
-        brokers = new BrokersUnderTest(brokerCount, configs, configsById);
+        brokers = new BrokersUnderTest(Cluster.builder(), brokerCount, configs, configsById);
         cluster = brokers.cluster();
     }
 
@@ -130,17 +133,31 @@ public final class EmbeddedKafkaCluster {
         return own;
     }
 
-    /** Does nothing: only streams groups have this config. */
-    public void setGroupSessionTimeout(String groupId, int timeoutMillis) {}
+    public void setGroupSessionTimeout(String groupId, int timeoutMillis) {
+        setGroupConfig(groupId, "streams.session.timeout.ms", timeoutMillis);
+    }
 
-    /** Does nothing: only streams groups have this config. */
-    public void setGroupHeartbeatTimeout(String groupId, int intervalMillis) {}
+    public void setGroupHeartbeatTimeout(String groupId, int intervalMillis) {
+        setGroupConfig(groupId, "streams.heartbeat.interval.ms", intervalMillis);
+    }
 
-    /** Does nothing: only streams groups have this config. */
-    public void setGroupStandbyReplicas(String groupId, int count) {}
+    public void setGroupStandbyReplicas(String groupId, int count) {
+        setGroupConfig(groupId, "streams.num.standby.replicas", count);
+    }
 
-    /** Does nothing: only streams groups have this config. */
-    public void setGroupStreamsInitialRebalanceDelay(String groupId, int delayMillis) {}
+    public void setGroupStreamsInitialRebalanceDelay(String groupId, int delayMillis) {
+        setGroupConfig(groupId, "streams.initial.rebalance.delay.ms", delayMillis);
+    }
+
+    private void setGroupConfig(String groupId, String name, int value) {
+        AlterConfigOp change =
+                new AlterConfigOp(new ConfigEntry(name, Integer.toString(value)), AlterConfigOp.OpType.SET);
+        try (Admin admin = admin()) {
+            result(admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, groupId), List.of(change)))
+                    .all());
+        }
+    }
 
     private Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
