@@ -7,6 +7,7 @@ import java.util.Locale;
 /** The parts of the README that a run can measure and write alone. Each part has its own date. */
 enum Table {
     RESULTS,
+    SHARE,
     RABBITMQ,
     EXPLORATION;
 
@@ -14,6 +15,9 @@ enum Table {
     static Table of(Row row, Peer peer) {
         if (row == Row.EXPLORED_RUN) {
             return EXPLORATION;
+        }
+        if (row == Row.SHARE_GROUP_JOIN || row == Row.ACKNOWLEDGING) {
+            return SHARE;
         }
         return peer.size().hasQueues() ? RABBITMQ : RESULTS;
     }

@@ -30,6 +30,8 @@ record KafkaTestKit(KafkaClusterTestKit kit) implements Servers {
                 .setConfigProp("offsets.topic.replication.factor", Integer.toString(brokers))
                 .setConfigProp("transaction.state.log.replication.factor", Integer.toString(brokers))
                 .setConfigProp("transaction.state.log.min.isr", "1")
+                .setConfigProp("share.coordinator.state.topic.replication.factor", Integer.toString(brokers))
+                .setConfigProp("share.coordinator.state.topic.min.isr", "1")
                 .build();
         kit.format();
         kit.startup();

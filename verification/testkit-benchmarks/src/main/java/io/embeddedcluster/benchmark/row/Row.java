@@ -36,6 +36,8 @@ public enum Row {
     ROUND_TRIP,
     ROUND_TRIP_AMONG_1000,
     GROUP_JOIN,
+    SHARE_GROUP_JOIN,
+    ACKNOWLEDGING,
     TRANSACTIONS,
     ZNODE_ROUND_TRIP,
     SET_ROUND_TRIP,
@@ -81,6 +83,7 @@ public enum Row {
                     ROUND_TRIP,
                     GROUP_JOIN,
                     TRANSACTIONS -> size.hasBrokers();
+            case SHARE_GROUP_JOIN, ACKNOWLEDGING -> size.hasBrokers() && peer != Peer.SPRING;
             case FAILOVER, CLUSTERS, ROUND_TRIP_AMONG_1000, FAILOVER_OF_1000 -> size == Size.THREE_BROKERS;
             case FIRST_RECORD_TLS, NEXT_RECORD_TLS, RATES_TLS -> peer.hasTls();
             case FIRST_ZNODE, ZNODE_ROUND_TRIP -> size.hasZnodes();
@@ -140,6 +143,8 @@ public enum Row {
             case ROUND_TRIP -> new RoundTrip(0);
             case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
             case GROUP_JOIN -> new GroupJoin();
+            case SHARE_GROUP_JOIN -> new ShareGroupJoin();
+            case ACKNOWLEDGING -> new Acknowledging();
             case TRANSACTIONS -> new Transactions();
             case ZNODE_ROUND_TRIP -> new ZnodeRoundTrip();
             case SET_ROUND_TRIP -> new SetRoundTrip();
