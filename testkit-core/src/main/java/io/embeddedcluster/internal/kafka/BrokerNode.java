@@ -17,6 +17,8 @@ import io.embeddedcluster.internal.kafka.controller.TopicAutoCreator;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupSettings;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
+import io.embeddedcluster.internal.kafka.coordinator.sharestate.ShareStateClient;
+import io.embeddedcluster.internal.kafka.coordinator.sharestate.ShareStateShard;
 import io.embeddedcluster.internal.kafka.coordinator.streams.StreamsGroups;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.MarkerSender;
 import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionSettings;
@@ -30,6 +32,7 @@ import io.embeddedcluster.internal.kafka.handler.login.LoginHandlers;
 import io.embeddedcluster.internal.kafka.handler.metadata.MetadataHandlers;
 import io.embeddedcluster.internal.kafka.handler.partitions.PartitionHandlers;
 import io.embeddedcluster.internal.kafka.handler.records.RecordHandlers;
+import io.embeddedcluster.internal.kafka.handler.shares.ShareHandlers;
 import io.embeddedcluster.internal.kafka.handler.streams.StreamsHandlers;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
@@ -40,6 +43,7 @@ import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.peer.LeaderRequests;
 import io.embeddedcluster.internal.kafka.peer.Peers;
 import io.embeddedcluster.internal.kafka.quota.QuotaAccounts;
 import io.embeddedcluster.internal.kafka.quota.QuotaStore;
@@ -154,6 +158,19 @@ public final class BrokerNode {
         });
         topicCreator = new TopicAutoCreator(host, tree, watcher, spec.config());
         StreamsGroups streams = new StreamsGroups(spec.config(), watcher::image);
+        Duration shareTimeout = Duration.ofMillis(spec.config().intValue("share.coordinator.write.timeout.ms"));
+        LeaderRequests leaders =
+                new LeaderRequests(host, watcher::image, new Peers(host, "broker-" + nodeId + "-shares", shareTimeout));
+        @SuppressWarnings("UnusedVariable") // The group coordinator and the leaders will use it.
+        ShareStateClient shareStates = new ShareStateClient(watcher::image, leaders, topicCreator::create);
+        CoordinatorRuntime<ShareStateShard> shareCoordinator = new CoordinatorRuntime<>(
+                TopicName.SHARE_GROUP_STATE,
+                host,
+                replicas,
+                watcher::image,
+                rules.coordinators(),
+                shareTimeout,
+                context -> new ShareStateShard(context, spec.config(), watcher::image, rules.shares()));
         groups = new CoordinatorRuntime<>(
                 TopicName.CONSUMER_OFFSETS,
                 host,
@@ -165,11 +182,13 @@ public final class BrokerNode {
         watcher.listen((before, after) -> {
             if (!after.topicDeletions().equals(before.topicDeletions())) {
                 groups.all().forEach(GroupShard::topicsDeleted);
+                shareCoordinator.all().forEach(ShareStateShard::topicsDeleted);
             }
         });
         watcher.listen((before, after) -> {
             delayed.wake(new TopicPartition(TopicName.CONSUMER_OFFSETS, 0));
             delayed.wake(new TopicPartition(TopicName.TRANSACTION_STATE, 0));
+            delayed.wake(new TopicPartition(TopicName.SHARE_GROUP_STATE, 0));
         });
         Peers peers = new Peers(host, "broker-" + nodeId + "-coordination", COORDINATION_TIMEOUT);
         ProducerIdAllocator producerIds = new ProducerIdAllocator(tree, nodeId);
@@ -206,6 +225,7 @@ public final class BrokerNode {
         Supplier<MetadataImage> image = watcher::image;
         List<HandlerGroup> handlers = List.of(
                 new LoginHandlers(host),
+                new ShareHandlers(shareCoordinator),
                 new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
                 new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
                 new TopicHandlers(

@@ -34,6 +34,9 @@ public final class KafkaRelease {
     private static final String ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
     private static final String TRANSACTIONS = "transaction.version";
 
+    private static final String SHARE_GROUPS = "share.version";
+    private static final String STREAMS_GROUPS = "streams.version";
+
     private static final String VERIFICATION = "transaction.partition.verification.enable";
     private static final Pattern WITH_PATCH = Pattern.compile("(\\d\\.\\d)\\.\\d{1,2}");
 
@@ -131,6 +134,19 @@ public final class KafkaRelease {
         return isSince("4.0");
     }
 
+    /** {@return the highest level of the feature {@code share.version}} */
+    public int highestShareVersion() {
+        if (isSince("4.4")) {
+            return 2;
+        }
+        return isSince("4.1") ? 1 : 0;
+    }
+
+    /** {@return the highest level of the feature {@code streams.version}} */
+    public int highestStreamsVersion() {
+        return isSince("4.2") ? 1 : 0;
+    }
+
     boolean isSince(String release) {
         return name.compareTo(release) >= 0;
     }
@@ -148,6 +164,13 @@ public final class KafkaRelease {
         if (!hasFeatures()) {
             configs.putIfAbsent(TRANSACTIONS, "0");
         }
+        if (!isSince("4.4")) {
+            // In 4.1, share groups are a preview that an administrator must enable.
+            configs.putIfAbsent(SHARE_GROUPS, isSince("4.2") ? "1" : "0");
+        }
+        if (highestStreamsVersion() == 0) {
+            configs.putIfAbsent(STREAMS_GROUPS, "0");
+        }
         if (!isSince("3.6")) {
             configs.putIfAbsent(VERIFICATION, "false");
         }
@@ -161,11 +184,12 @@ public final class KafkaRelease {
      */
     public void check(BrokerConfig config) {
         for (String feature : List.of(ELIGIBLE_LEADER_REPLICAS, TRANSACTIONS)) {
-            if (!hasFeatures() && config.intValue(feature) > 0) {
-                throw new IllegalArgumentException(feature + ": " + config.intValue(feature)
-                        + " (expected: 0, because Kafka " + name + " does not have this feature)");
+            if (!hasFeatures()) {
+                checkLevel(feature, 0, config);
             }
         }
+        checkLevel(SHARE_GROUPS, highestShareVersion(), config);
+        checkLevel(STREAMS_GROUPS, highestStreamsVersion(), config);
         if (!isSince("3.6") && config.booleanValue(VERIFICATION)) {
             throw missing(VERIFICATION);
         }
@@ -175,6 +199,14 @@ public final class KafkaRelease {
                     && !topicConfigs().containsKey(ofTopics)) {
                 throw missing(set);
             }
+        }
+    }
+
+    private void checkLevel(String feature, int highest, BrokerConfig config) {
+        if (config.intValue(feature) > highest) {
+            throw new IllegalArgumentException(feature + ": " + config.intValue(feature) + " (expected: "
+                    + (highest == 0 ? "0" : "at most " + highest) + ", because Kafka " + name + " does not have this "
+                    + (highest == 0 ? "feature)" : "level)"));
         }
     }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -213,6 +214,18 @@ final class HostedShard<S extends CoordinatorShard> implements ShardContext {
             new PendingCommit(task).await();
         } else {
             task.accept(ErrorCode.NONE);
+        }
+    }
+
+    @Override
+    public void replaceLog(BooleanSupplier appendState) {
+        long replacedEnd = endOffset;
+        if (appendState.getAsBoolean()) {
+            whenCommitted(error -> {
+                if (error == ErrorCode.NONE && isActive()) {
+                    replicas.deleter().deleteForBroker(partition, replacedEnd);
+                }
+            });
         }
     }
 

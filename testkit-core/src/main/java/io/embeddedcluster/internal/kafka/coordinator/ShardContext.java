@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.rules.CoordinatorRules;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Everything outside of a {@link CoordinatorShard} that the shard may use. */
@@ -56,6 +57,13 @@ public interface ShardContext {
         }
         return error == ErrorCode.NONE;
     }
+
+    /**
+     * Deletes all present records of the shard's partition, as soon as the records that replace them are committed.
+     *
+     * @param appendState appends the whole state of the shard, and returns whether it could
+     */
+    void replaceLog(BooleanSupplier appendState);
 
     /** Runs the task after a delay, unless the shard has ended by then. */
     Timers.Timer schedule(Duration delay, Runnable task);

@@ -29,12 +29,21 @@ public final class RecordDeleter {
      * @param offset exclusive; -1 for all committed records
      */
     public RecordDeletion delete(TopicPartition topicPartition, long offset) {
+        return delete(topicPartition, offset, false);
+    }
+
+    /** As above, for a coordinator, which may delete the records of its internal topic. */
+    public void deleteForBroker(TopicPartition topicPartition, long offset) {
+        delete(topicPartition, offset, true);
+    }
+
+    private RecordDeletion delete(TopicPartition topicPartition, long offset, boolean isForBroker) {
         HostedReplicas.Lookup lookup = replicas.lookup(topicPartition);
         HostedReplica hosted = lookup.replicaOrNull();
         if (hosted == null || hosted.replica().leader().isEmpty()) {
             return RecordDeletion.refused(hosted == null ? lookup.error() : ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
-        if (TopicName.isInternal(topicPartition.topic())) {
+        if (!isForBroker && TopicName.isInternal(topicPartition.topic())) {
             return RecordDeletion.refused(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
         LogConfig config = hosted.log().config();

@@ -16,6 +16,11 @@ public class BrokerRules {
         return new CoordinatorRules();
     }
 
+    /** {@return the decisions about the records of share groups} */
+    public ShareRules shares() {
+        return new ShareRules();
+    }
+
     // ---------------------------------------------------------------------------------------------- a leader
 
     /**

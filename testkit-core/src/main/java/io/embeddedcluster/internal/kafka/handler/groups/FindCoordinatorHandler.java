@@ -6,6 +6,7 @@ import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
 import io.embeddedcluster.internal.kafka.acl.ResourceKind;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
+import io.embeddedcluster.internal.kafka.coordinator.sharestate.SharePartitionKey;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
@@ -30,16 +31,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Finds the coordinator of a group or a transaction. This is the leader of one partition of {@code __consumer_offsets} or {@code
- * __transaction_state}. The first request creates this topic, and the client must retry.
+ * Finds the coordinator of a group, a transaction or a share-partition. This is the leader of one partition of an internal topic. The
+ * first request creates this topic, and the client must retry.
  *
  * <p>Served versions: 0–6 (Apache Kafka 4.4: 0–6).
  * <ul>
  *   <li>1: the type of the coordinator
  *   <li>4: several keys in one request
+ *   <li>6: share coordinators
  * </ul>
- *
- * <p>Not modelled: coordinators of share groups, which are refused with INVALID_REQUEST.
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-699%3A+Update+FindCoordinator+to+resolve+multiple+Coordinators+at+a+time KIP-699
  */
@@ -81,7 +81,7 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         keys.forEach(key -> {
             if (request.keyType() == GROUP) {
                 subjects.group(key);
-            } else {
+            } else if (request.keyType() == TRANSACTION) {
                 subjects.transactionalId(key);
             }
         });
@@ -95,7 +95,11 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
 
     @Override
     public void handle(Request<FindCoordinatorRequest, FindCoordinatorResponse> request) {
-        String topic = request.body().keyType() == GROUP ? TopicName.CONSUMER_OFFSETS : TopicName.TRANSACTION_STATE;
+        String topic = switch (request.body().keyType()) {
+            case GROUP -> TopicName.CONSUMER_OFFSETS;
+            case SHARE -> TopicName.SHARE_GROUP_STATE;
+            default -> TopicName.TRANSACTION_STATE;
+        };
         DelayedOperations.Wait wait =
                 delayed.tryOrWait(new Question(request), List.of(new TopicPartition(topic, 0)), PATIENCE);
         request.onAbandoned(wait::cancel);
@@ -134,8 +138,7 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         private List<Coordinator> find() {
             FindCoordinatorRequest body = request.body();
             return keys(body, request.version()).stream()
-                    .map(key ->
-                            FindCoordinatorHandler.this.find(body.keyType(), key, request.rights(), request.listener()))
+                    .map(key -> FindCoordinatorHandler.this.find(key, request))
                     .toList();
         }
     }
@@ -144,22 +147,32 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         return version < FIRST_VERSION_WITH_SEVERAL ? List.of(request.key()) : request.coordinatorKeys();
     }
 
-    private Coordinator find(byte kind, String key, Rights rights, String listener) {
-        return switch (kind) {
+    private Coordinator find(String key, Request<FindCoordinatorRequest, ?> request) {
+        Rights rights = request.rights();
+        String listener = request.listener();
+        return switch (request.body().keyType()) {
             case GROUP ->
                 rights.refuses(DESCRIBE, ResourceKind.GROUP, key)
                         ? refused(key, ErrorCode.GROUP_AUTHORIZATION_FAILED)
-                        : find(key, groups, TopicName.CONSUMER_OFFSETS, listener);
+                        : find(key, groups.partitionOf(key), TopicName.CONSUMER_OFFSETS, listener);
             case TRANSACTION ->
                 rights.refuses(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, key)
                         ? refused(key, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
-                        : find(key, transactions, TopicName.TRANSACTION_STATE, listener);
+                        : find(key, transactions.partitionOf(key), TopicName.TRANSACTION_STATE, listener);
+            case SHARE ->
+                request.version() >= FIRST_VERSION_WITH_SHARES && SharePartitionKey.isValid(key)
+                        ? find(
+                                key,
+                                CoordinatorRuntime.partitionOf(key, TopicName.SHARE_GROUP_STATE, image.get()),
+                                TopicName.SHARE_GROUP_STATE,
+                                listener)
+                        : refused(key, ErrorCode.INVALID_REQUEST);
             default -> refused(key, ErrorCode.INVALID_REQUEST);
         };
     }
 
-    private Coordinator find(String key, CoordinatorRuntime<?> coordinators, String topic, String listener) {
-        OptionalInt partition = coordinators.partitionOf(key);
+    private Coordinator find(String key, OptionalInt partition, String topic, String listener) {
+
         if (partition.isEmpty()) {
             topicCreator.accept(topic);
             return refused(key, ErrorCode.COORDINATOR_NOT_AVAILABLE);

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.kafka.handler.metadata;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A feature whose level all brokers of a cluster must share. Here each feature is a config with the same name, and all brokers have the
@@ -15,10 +16,15 @@ import java.util.List;
 record BrokerFeature(String name, short highest, short level) {
 
     static List<BrokerFeature> all(BrokerConfig config) {
-        return List.of(
-                of("eligible.leader.replicas.version", 1, config),
-                // Since level 2, a producer gets a new epoch after each transaction (KIP-890).
-                of("transaction.version", 2, config));
+        return Stream.of(
+                        of("eligible.leader.replicas.version", 1, config),
+                        // Level 2 adds dead-letter queues.
+                        of("share.version", config.release().highestShareVersion(), config),
+                        of("streams.version", config.release().highestStreamsVersion(), config),
+                        // Since level 2, a producer gets a new epoch after each transaction (KIP-890).
+                        of("transaction.version", 2, config))
+                .filter(feature -> feature.highest > 0)
+                .toList();
     }
 
     private static BrokerFeature of(String name, int highest, BrokerConfig config) {
