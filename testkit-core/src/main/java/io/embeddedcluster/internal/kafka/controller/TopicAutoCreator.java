@@ -151,6 +151,22 @@ public final class TopicAutoCreator {
                             replicationFactor("transaction.state.log.replication.factor", config, brokerCount),
                             settings);
                 }
+                case TopicName.SHARE_GROUP_STATE -> {
+                    settings.put("cleanup.policy", "delete");
+                    settings.put("compression.type", "producer");
+                    settings.put(
+                            "min.insync.replicas",
+                            Integer.toString(
+                                    replicationFactor("share.coordinator.state.topic.min.isr", config, brokerCount)));
+                    settings.put("retention.ms", "-1");
+                    settings.put(
+                            "segment.bytes",
+                            Integer.toString(config.intValue("share.coordinator.state.topic.segment.bytes")));
+                    return new Defaults(
+                            config.intValue("share.coordinator.state.topic.num.partitions"),
+                            replicationFactor("share.coordinator.state.topic.replication.factor", config, brokerCount),
+                            settings);
+                }
                 default -> {
                     return new Defaults(config.numPartitions(), config.defaultReplicationFactor(), settings);
                 }
