@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.moment.Census;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,12 +26,6 @@ public final class Exploration {
 
     static final String FLAKY =
             "The test fails now and then without any fault (expected: a test that always passes without an exploration; wait for conditions, not for times).";
-
-    /** An application that is silent for this time, and for twice its longest silence without faults, is suspected of having stopped. */
-    private static final Duration SUSPICIOUS_SILENCE = Duration.ofSeconds(3);
-
-    /** The run that confirms a suspicion leaves the judgement to the test's own wait, unless the wait is longer than this. */
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(50);
 
     /** A failure counts if it comes again in this number of further runs. */
     private static final int REPETITIONS = 3;
@@ -87,8 +80,7 @@ public final class Exploration {
                 break;
             }
             if (Objects.requireNonNull(ends.get(planned)).result() == Result.NOT_TRIED && isNews(planned)) {
-                FaultRun run = new FaultRun(
-                        planned.name(), planned, new FaultRun.Patience(suspicious(), suspicious()), Optional.empty());
+                FaultRun run = new FaultRun(planned.name(), planned, Patience.ofFirstTry(lessons), Optional.empty());
                 open.add(new OpenRun(run, runCount + 1, begin(run)));
                 hasCaseBegun = true;
             }
@@ -137,12 +129,6 @@ public final class Exploration {
                         planned.aims().stream().anyMatch(aim -> aim.hazard().equals(failed.faults())));
     }
 
-    private Duration suspicious() {
-        return SUSPICIOUS_SILENCE.plus(Collections.max(
-                        lessons.stream().map(QuietRun.Lesson::longestGap).toList())
-                .multipliedBy(2));
-    }
-
     /** Waits for the ends of runs, until only this number of runs is open. */
     private void judgeUntil(int openCount) {
         while (open.size() > openCount) {
@@ -168,7 +154,7 @@ public final class Exploration {
         if (symptoms.contains(suspicion.symptom())) {
             return new FaultRun.End(Result.SAME_FAILURE);
         }
-        FaultRun.Patience patience = new FaultRun.Patience(LONGEST_SILENCE.plus(suspicious()), suspicious());
+        Patience patience = Patience.ofConfirmation(lessons);
         Function<Find, Throwable> report = find -> find.report(
                 "run " + number + ", and confirmed after " + elapsed().toSeconds() + " s", lessons);
         for (int count = 0; count < REPETITIONS && (count == 0 || !isTimeOver()); count++) {
@@ -176,6 +162,9 @@ public final class Exploration {
             await(begin(again));
             if (again.end().result() == Result.FOUND) {
                 symptoms.addAll(List.of(suspicion.symptom(), again.end().symptom()));
+                return again.end();
+            }
+            if (again.end().result() == Result.JUDGED_EARLY) {
                 return again.end();
             }
         }

@@ -5,12 +5,12 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceFailure;
 import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.Outlook;
 import io.embeddedcluster.internal.moment.Trail;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,13 +21,6 @@ final class FaultRun extends Run {
 
     /** An application that works on and on after a fault never finishes either. */
     private static final Duration LONGEST_RUN = Duration.ofMinutes(5);
-
-    /**
-     * How long the application may be silent after its recovery.
-     *
-     * @param ifDrained if the servers will never deliver another message
-     */
-    record Patience(Duration usual, Duration ifDrained) {}
 
     /**
      * How the run has ended.
@@ -78,13 +71,15 @@ final class FaultRun extends Run {
     @Override
     void run(Trial trial) throws Throwable {
         JoinedWorld world = trial.world();
+        Outlook outlook = Outlook.begin(world.moments(), patience.hasConsumers());
         List<Ambush> ambushes = planned.aims().stream()
-                .map(aim -> new Ambush(world.moments(), aim, patience.ifDrained()))
+                .map(aim -> new Ambush(world.moments(), aim, own -> hasStalled(own, patience.ofChecks(), outlook)))
                 .toList();
         Trail trail = Trail.around(ambushes.get(0), world.moments());
         List<Fault> faults = ambushes.stream().map(Ambush::arm).toList();
-        Optional<Judged> ofTest = watched(trial, ambushes, trail);
+        Optional<Judged> ofTest = watched(trial, ambushes, trail, outlook);
         trail.close();
+        outlook.close();
         Optional<Judged> ofFaults = undo(faults);
         Optional<Judged> judged =
                 firstDeath(world).or(() -> ofFaults).or(() -> ofTest).or(() -> brokenPromise(world));
@@ -125,13 +120,13 @@ final class FaultRun extends Run {
         return deaths.stream().findFirst();
     }
 
-    private Optional<Judged> watched(Trial trial, List<Ambush> ambushes, Trail trail) {
+    private Optional<Judged> watched(Trial trial, List<Ambush> ambushes, Trail trail, Outlook outlook) {
         JoinedWorld world = trial.world();
         long beginNanos = System.nanoTime();
         Watchdog watchdog = new Watchdog(
                 world.members().get(0).engine(),
                 () -> hasDeaths(world)
-                        || isSilent(world, ambushes)
+                        || isSilent(ambushes, outlook)
                         || System.nanoTime() - beginNanos > LONGEST_RUN.toNanos());
         try (watchdog) {
             trial.proceed();
@@ -141,7 +136,7 @@ final class FaultRun extends Run {
                     .<Throwable>map(NoProgressError::new)
                     .filter(stop -> !(failure instanceof CheckFailedError) && !Judge.isWait(failure))
                     .orElse(failure);
-            Judge judge = new Judge(world.moments(), fired(ambushes), trail, watchdog.stayBefore(failure));
+            Judge judge = new Judge(world.moments(), fired(ambushes), trail, watchdog.stayBefore(failure), patience);
             return Optional.of(new Judged(judge(seen, world, judge), seen));
         }
     }
@@ -154,15 +149,17 @@ final class FaultRun extends Run {
         return world.moments().applications().stream().anyMatch(ApplicationEngine::hasFailed);
     }
 
-    private boolean isSilent(JoinedWorld world, List<Ambush> ambushes) {
-        // A check of effects waits for the same silence, and then names what is missing.
-        Duration silence = fired(ambushes).stream()
-                .map(ambush -> ambush.isJudging() ? Duration.ZERO : ambush.stall())
-                .min(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
-        return silence.compareTo(patience.usual()) >= 0
-                || (silence.compareTo(patience.ifDrained()) >= 0
-                        && world.moments().isDrained());
+    /** A check of effects has its own patience, and then names what is missing. */
+    private boolean isSilent(List<Ambush> ambushes, Outlook outlook) {
+        List<Ambush> fired = fired(ambushes);
+        return !fired.isEmpty()
+                && fired.stream()
+                        .allMatch(fault -> !fault.isJudging() && hasStalled(fault, patience.ofWaits(), outlook));
+    }
+
+    private boolean hasStalled(Ambush fault, Duration limit, Outlook outlook) {
+        Duration stall = fault.stall();
+        return stall.compareTo(limit) >= 0 || (stall.compareTo(patience.ifSettled()) >= 0 && outlook.isSettled(fault));
     }
 
     private static Optional<Judged> brokenPromise(JoinedWorld world) {

@@ -21,10 +21,7 @@ import java.util.stream.Stream;
  *
  * @param stay of the test in the line that has failed
  */
-record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog.Stay> stay) {
-
-    /** A client can need this long to connect again. */
-    private static final Duration AFTERMATH = Duration.ofMillis(2_500);
+record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog.Stay> stay, Patience patience) {
 
     /** A fault of this length takes a noticeable part of a test's wait, and a line that takes so long is a wait. */
     private static final Duration LONG = Duration.ofSeconds(1);
@@ -85,7 +82,7 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
     private boolean hasFailedAtOnce() {
         return moments.applications().isEmpty()
                 && !trail.goesOn()
-                && fired.stream().anyMatch(fault -> fault.silence().compareTo(AFTERMATH) < 0);
+                && fired.stream().anyMatch(fault -> fault.silence().compareTo(Patience.AFTERMATH) < 0);
     }
 
     /** The world closes its instances only after this judgement. A test closes any other application itself. */
@@ -95,8 +92,8 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
 
     private boolean hasFaultUsedUpTheWait() {
         return stay.filter(wait -> wait.endNanos() - wait.beginNanos() >= LONG.toNanos()).stream()
-                .anyMatch(
-                        wait -> fired.stream().anyMatch(fault -> fault.overshadows(wait.endNanos(), LONG, AFTERMATH)));
+                .anyMatch(wait ->
+                        fired.stream().anyMatch(fault -> fault.overshadows(wait.endNanos(), LONG, Patience.AFTERMATH)));
     }
 
     /** {@return whether the application does more work after the failure, or might have done} */
@@ -109,7 +106,7 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
                 "the application is silent",
                 LIMIT,
                 () -> moments.progressCount() > before
-                        || fired.stream().allMatch(fault -> fault.stall().compareTo(AFTERMATH) >= 0));
+                        || fired.stream().allMatch(fault -> fault.stall().compareTo(patience.afterFailure()) >= 0));
         return moments.progressCount() > before;
     }
 }

@@ -50,7 +50,8 @@ public record Hazard(
         LOSES_SILENTLY,
         /** Servers, members and sessions stay as they are, so nothing has to recover. */
         LEAVES_NO_TRACE,
-
+        /** No client that lives on loses its connection or its channel. */
+        NEEDS_NO_RECONNECT,
         /** The first occurrence shows as much as a later one, and it comes however the client batches its messages. So it is tried first. */
         SUITS_FIRST_CALL
     }

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +37,7 @@ public final class Ambush implements Moments.Listener {
 
     private final Moments moments;
     private final Aim aim;
-    private final Duration patience;
+    private final Predicate<Ambush> hasWaitedEnough;
     private final Map<ClusterParts, List<Hazard>> ofRequests = new ConcurrentHashMap<>();
     private final List<Hazard> ofEffects;
     private final @Nullable ThreadGroup group = Thread.currentThread().getThreadGroup();
@@ -88,12 +89,12 @@ public final class Ambush implements Moments.Listener {
     /**
      * Prepares a fault.
      *
-     * @param patience how long a check gives a missing effect after the last progress
+     * @param hasWaitedEnough whether a check gives up a missing effect, after the {@link #stall} so far
      */
-    public Ambush(Moments moments, Aim aim, Duration patience) {
+    public Ambush(Moments moments, Aim aim, Predicate<Ambush> hasWaitedEnough) {
         this.moments = moments;
         this.aim = aim;
-        this.patience = patience;
+        this.hasWaitedEnough = hasWaitedEnough;
         this.ofEffects = Hazards.ofEffects(moments.members());
         moments.members().forEach(member -> ofRequests.put(member, Hazards.ofRequests(member)));
     }
@@ -237,7 +238,10 @@ public final class Ambush implements Moments.Listener {
             boolean needsRecovery = !hazard.traits().contains(Hazard.Trait.LEAVES_NO_TRACE);
             int population = needsRecovery ? stage.population() : 0;
             hazard.action().ifPresent(action -> action.accept(stage));
-            reconnectedNanos = System.nanoTime() + moments.reconnectPause().toNanos();
+            reconnectedNanos = System.nanoTime()
+                    + (hazard.traits().contains(Hazard.Trait.NEEDS_NO_RECONNECT)
+                            ? 0
+                            : moments.reconnectPause().toNanos());
             if (needsRecovery) {
                 stage.release();
                 stage.awaitRecovery(population);
@@ -284,6 +288,6 @@ public final class Ambush implements Moments.Listener {
                 findings -> findings.isEmpty()
                         || !findings.stream().allMatch(finding -> finding.name().equals(CauseCheck.MISSING))
                         || Polling.await(
-                                "the application is silent", BETWEEN_CHECKS, () -> stall().compareTo(patience) >= 0));
+                                "the application is silent", BETWEEN_CHECKS, () -> hasWaitedEnough.test(this)));
     }
 }

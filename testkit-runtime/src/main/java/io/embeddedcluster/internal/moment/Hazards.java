@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.LEAVES_NO_TRACE;
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.NEEDS_INSTANCE;
+import static io.embeddedcluster.internal.hazard.Hazard.Trait.NEEDS_NO_RECONNECT;
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.SPARES_INPUT;
 
 import io.embeddedcluster.fault.Fault;
@@ -52,7 +53,7 @@ final class Hazards {
                         ofInstances(EFFECTS, 1, Optional.empty()),
                         Stream.of(
                                 Hazard.after("add-instance", 4, "another instance started", EFFECTS)
-                                        .with(NEEDS_INSTANCE)
+                                        .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
                                         .does(scene -> {
                                             scene.release();
                                             scene.instance().application().addInstance();
@@ -62,7 +63,7 @@ final class Hazards {
                                                 4,
                                                 "{instance} was shut down and started again",
                                                 EFFECTS)
-                                        .with(NEEDS_INSTANCE)
+                                        .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
                                         .does(scene -> {
                                             scene.release();
                                             scene.instance().shutdown();
@@ -106,20 +107,23 @@ final class Hazards {
         Stream<Hazard> kills = Stream.of(
                         Hazard.before("kill-instance-before", rank, killed, apis),
                         Hazard.after("kill-instance-after", rank, killed, apis))
-                .map(hazard -> ofKill.map(hazard::decides).orElse(hazard).does(scene -> {
-                    scene.instance().kill();
-                    scene.release();
-                    scene.instance().start();
-                }));
+                .map(hazard -> ofKill.map(hazard::decides)
+                        .orElse(hazard)
+                        .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
+                        .does(scene -> {
+                            scene.instance().kill();
+                            scene.release();
+                            scene.instance().start();
+                        }));
         Stream<Hazard> pauses = Stream.of(
                         Hazard.before("pause-instance-before", rank + 1, paused, apis),
                         Hazard.after("pause-instance-after", rank + 4, paused, apis))
-                .map(hazard -> hazard.does(scene -> {
+                .map(hazard -> hazard.with(NEEDS_INSTANCE).does(scene -> {
                     scene.instance().pause();
                     scene.awaitTakeover();
                     scene.instance().resume();
                 }));
-        return Stream.concat(kills, pauses).map(hazard -> hazard.with(NEEDS_INSTANCE));
+        return Stream.concat(kills, pauses);
     }
 
     private static Stream<Hazard> ofServers(ClusterParts member) {

@@ -14,7 +14,13 @@ import io.embeddedcluster.world.Instance;
  * @param isOfTheTest whether the fault loses a write that the test method itself has made
  */
 record Hit(
-        Occurrence occurrence, String story, long micros, long nanos, boolean isAnswerWithheld, boolean isOfTheTest) {
+        Hazard hazard,
+        Occurrence occurrence,
+        String story,
+        long micros,
+        long nanos,
+        boolean isAnswerWithheld,
+        boolean isOfTheTest) {
 
     static Hit now(Hazard hazard, Occurrence occurrence, int call, Moments moments, TestStack test) {
         String story = (hazard.side() == Hazard.Side.BEFORE ? "just before " : "just after ")
@@ -25,6 +31,7 @@ record Hit(
                                 "{instance}",
                                 occurrence.instance().map(Instance::name).orElse(""));
         return new Hit(
+                hazard,
                 occurrence,
                 story,
                 moments.members().get(0).engine().journal().nowMicros(),

@@ -27,7 +27,8 @@ public record MomentInjector(Moments moments, String moment, int call) implement
 
     @Override
     public Fault inject(String fault) {
-        Ambush ambush = new Ambush(moments, new Ambush.Aim(moment, call, fault), PATIENCE);
+        Ambush ambush = new Ambush(
+                moments, new Ambush.Aim(moment, call, fault), own -> own.stall().compareTo(PATIENCE) >= 0);
         if (!ambush.knownHazards().contains(fault)) {
             throw new IllegalArgumentException("fault: " + fault
                     + " (expected: one that these servers and their engines have: " + ambush.knownHazards() + ")");

@@ -115,7 +115,7 @@ public final class Moments implements AutoCloseable {
     }
 
     /** {@return whether the servers will never deliver another message of the present ones} */
-    public boolean isDrained() {
+    boolean isDrained() {
         List<Boolean> answers = members().stream()
                 .flatMap(member -> member.production().isDrained().stream())
                 .toList();

@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.hazard;
 
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.LEAVES_NO_TRACE;
+import static io.embeddedcluster.internal.hazard.Hazard.Trait.NEEDS_NO_RECONNECT;
 import static io.embeddedcluster.internal.hazard.Hazard.Trait.SPARES_INPUT;
 
 import io.embeddedcluster.fault.ClusterNode;
@@ -115,7 +116,7 @@ record QueueHazards(Operator operator) {
                         PUBLISH)
                 .onlyAt(request -> request.named(Subjects.EXCHANGE).stream().anyMatch(name -> !guarded.contains(name)))
                 .decides(new Verdict.AnswerWithError(Request.Twist.UNROUTED.name()))
-                .with(LEAVES_NO_TRACE, SPARES_INPUT);
+                .with(LEAVES_NO_TRACE, NEEDS_NO_RECONNECT, SPARES_INPUT);
     }
 
     private static String queueOf(Scene scene) {

@@ -1,0 +1,103 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Says whether a silent application can still have work after a fault. The servers know whether consumers have work. They do not know it of a
+ * <em>source</em>, which sends without having received: after an error, a source can wait for any time before it tries again.
+ *
+ * <p>Threading: any thread.
+ */
+public final class Outlook implements Moments.Listener, AutoCloseable {
+
+    private static final int MOST_CLIENTS = 10_000;
+
+    /** With these findings, the sender got no error, so it has no reason to try again. */
+    private static final Set<String> SILENT_LOSSES = Set.of("lost-write", "lost-message", "unroutable-message");
+
+    private final Moments moments;
+    private final boolean hasConsumers;
+    private final Set<String> sendingApplications = new HashSet<>();
+    private final Set<String> receivingApplications = new HashSet<>();
+
+    /** The clients outside of instances that have sent before any such client has received. */
+    private final Set<String> earlyClients = new HashSet<>();
+
+    private boolean hasClientReceived;
+    private Runnable removal = () -> {};
+
+    private Outlook(Moments moments, boolean hasConsumers) {
+        this.moments = moments;
+        this.hasConsumers = hasConsumers;
+    }
+
+    /**
+     * Begins to listen.
+     *
+     * @param hasConsumers whether a client receives messages in a run without faults
+     */
+    public static Outlook begin(Moments moments, boolean hasConsumers) {
+        Outlook outlook = new Outlook(moments, hasConsumers);
+        outlook.removal = moments.listen(outlook);
+        return outlook;
+    }
+
+    @Override
+    public synchronized Optional<Verdict> at(Occurrence occurrence) {
+        Optional<String> application = applicationOf(occurrence);
+        if (occurrence.isReceipt()) {
+            application.ifPresentOrElse(receivingApplications::add, () -> hasClientReceived = true);
+        } else if (occurrence.role() == RequestRole.SENDS && application.isPresent()) {
+            sendingApplications.add(application.get());
+        } else if (application.isEmpty()
+                && !occurrence.isEffect()
+                && !hasClientReceived
+                && earlyClients.size() < MOST_CLIENTS) {
+            earlyClients.add(clientOf(occurrence));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> applicationOf(Occurrence occurrence) {
+        return occurrence.instance().map(instance -> instance.application().name());
+    }
+
+    private static String clientOf(Occurrence occurrence) {
+        return occurrence.who().orElse(occurrence.request().peer());
+    }
+
+    /** {@return whether no message will come to a consumer any more, and no source has a reason to try again} Threading: no event loop. */
+    public boolean isSettled(Ambush fault) {
+        Hit hit = fault.hit().orElseThrow();
+        return moments.isDrained()
+                ? !mayHaveDisturbedSource(hit) || hasLostSilently(hit)
+                : !hasConsumers && hasLostSilently(hit);
+    }
+
+    private static boolean hasLostSilently(Hit hit) {
+        return hit.occurrence().role() == RequestRole.SENDS
+                && hit.occurrence().member().recordedHistory().stream()
+                        .flatMap(history -> history.findings().stream())
+                        .anyMatch(finding -> SILENT_LOSSES.contains(finding.name()));
+    }
+
+    private synchronized boolean mayHaveDisturbedSource(Hit hit) {
+        boolean reachesAllClients = Collections.disjoint(
+                hit.hazard().traits(), Set.of(Hazard.Trait.NEEDS_INSTANCE, Hazard.Trait.LEAVES_NO_TRACE));
+        return (reachesAllClients && !receivingApplications.containsAll(sendingApplications))
+                || applicationOf(hit.occurrence())
+                        .map(application -> !receivingApplications.contains(application))
+                        .orElseGet(() -> earlyClients.contains(clientOf(hit.occurrence())));
+    }
+
+    @Override
+    public void close() {
+        removal.run();
+    }
+}
