@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.kafka.controller.TopicAutoCreator;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupSettings;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
+import io.embeddedcluster.internal.kafka.coordinator.group.share.ShareGroups;
 import io.embeddedcluster.internal.kafka.coordinator.sharestate.ShareStateClient;
 import io.embeddedcluster.internal.kafka.coordinator.sharestate.ShareStateShard;
 import io.embeddedcluster.internal.kafka.coordinator.streams.StreamsGroups;
@@ -32,6 +33,7 @@ import io.embeddedcluster.internal.kafka.handler.login.LoginHandlers;
 import io.embeddedcluster.internal.kafka.handler.metadata.MetadataHandlers;
 import io.embeddedcluster.internal.kafka.handler.partitions.PartitionHandlers;
 import io.embeddedcluster.internal.kafka.handler.records.RecordHandlers;
+import io.embeddedcluster.internal.kafka.handler.sharegroups.ShareGroupHandlers;
 import io.embeddedcluster.internal.kafka.handler.shares.ShareHandlers;
 import io.embeddedcluster.internal.kafka.handler.streams.StreamsHandlers;
 import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
@@ -161,8 +163,9 @@ public final class BrokerNode {
         Duration shareTimeout = Duration.ofMillis(spec.config().intValue("share.coordinator.write.timeout.ms"));
         LeaderRequests leaders =
                 new LeaderRequests(host, watcher::image, new Peers(host, "broker-" + nodeId + "-shares", shareTimeout));
-        @SuppressWarnings("UnusedVariable") // The group coordinator and the leaders will use it.
+
         ShareStateClient shareStates = new ShareStateClient(watcher::image, leaders, topicCreator::create);
+        ShareGroups shareGroups = new ShareGroups(spec.config(), watcher::image, shareStates);
         CoordinatorRuntime<ShareStateShard> shareCoordinator = new CoordinatorRuntime<>(
                 TopicName.SHARE_GROUP_STATE,
                 host,
@@ -178,7 +181,8 @@ public final class BrokerNode {
                 watcher::image,
                 rules.coordinators(),
                 Duration.ofMillis(spec.config().intValue("offsets.commit.timeout.ms")),
-                context -> new GroupShard(context, GroupSettings.of(spec.config()), watcher::image, streams));
+                context ->
+                        new GroupShard(context, GroupSettings.of(spec.config()), watcher::image, streams, shareGroups));
         watcher.listen((before, after) -> {
             if (!after.topicDeletions().equals(before.topicDeletions())) {
                 groups.all().forEach(GroupShard::topicsDeleted);
@@ -251,6 +255,7 @@ public final class BrokerNode {
                         replicas.appender(),
                         topicCreator::create,
                         delayed),
+                new ShareGroupHandlers(groups, shareGroups, leaders),
                 new StreamsHandlers(groups, streams, topicCreator),
                 new TransactionHandlers(
                         host.clock(),

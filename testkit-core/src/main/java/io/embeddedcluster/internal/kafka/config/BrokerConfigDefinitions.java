@@ -207,7 +207,6 @@ final class BrokerConfigDefinitions {
         all.add("group.share.partition.max.record.locks", ConfigType.INT, "2000", between(100, 10000));
         all.add("group.share.record.lock.duration.ms", ConfigType.INT, "30000", between(1000, 3600000));
         all.add("group.share.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
-        all.add("share.coordinator.cold.partition.snapshot.interval.ms", ConfigType.INT, "300000", atLeast(1));
         all.add("share.coordinator.snapshot.update.records.per.snapshot", ConfigType.INT, "500", between(0, 500));
         all.add("share.coordinator.state.topic.min.isr", ConfigType.SHORT, "2", atLeast(1));
         all.add(

@@ -100,7 +100,8 @@ final class ConsumerGroupChange {
     }
 
     private void raiseEpoch(boolean isDue) {
-        long hash = SubscribedTopics.of(state.members(), image, visible).hash();
+        long hash = SubscribedTopics.hash(
+                SubscribedTopics.of(state.members(), image, visible).partitionCounts());
         if (isDue || hash != state.metadataHash()) {
             write(ConsumerRecords.epoch(groupId, state.epoch() + 1, hash));
         }

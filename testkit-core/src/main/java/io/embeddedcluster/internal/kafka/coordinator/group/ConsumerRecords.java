@@ -17,10 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The records of a {@link ConsumerGroup} in {@code __consumer_offsets}, in Kafka's format. */
@@ -128,7 +126,7 @@ final class ConsumerRecords {
     }
 
     static Assignment read(ConsumerGroupTargetAssignmentMemberValue value) {
-        return assignment(
+        return Assignment.of(
                 value.topicPartitions(),
                 ConsumerGroupTargetAssignmentMemberValue.TopicPartition::topicId,
                 ConsumerGroupTargetAssignmentMemberValue.TopicPartition::partitions);
@@ -188,19 +186,10 @@ final class ConsumerRecords {
     }
 
     private static Assignment read(List<ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions> stored) {
-        return assignment(
+        return Assignment.of(
                 stored,
                 ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions::topicId,
                 ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions::partitions);
-    }
-
-    /** Reads an assignment. Each message has its own class for the partitions of a topic. */
-    private static <T> Assignment assignment(
-            List<T> topics, Function<T, Uuid> topicId, Function<T, List<Integer>> partitions) {
-        TreeMap<Uuid, SortedSet<Integer>> read = new TreeMap<>();
-        topics.forEach(topic -> read.computeIfAbsent(topicId.apply(topic), id -> new TreeSet<>())
-                .addAll(partitions.apply(topic)));
-        return new Assignment(read);
     }
 
     /** {@return the records that delete a member from the log} */

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a heartbeat of a member of a {@link ConsumerGroup}.
+ * The answer to a heartbeat of a member of a consumer group or a share group.
  *
  * @param reason explains the error to people; null if there is none
  * @param epoch the member epoch for the next heartbeats
@@ -21,7 +21,8 @@ public record HeartbeatAnswer(
         Duration interval,
         @Nullable Assignment assignment) {
 
-    static HeartbeatAnswer refused(ErrorCode error, @Nullable String reason) {
+    /** {@return an answer with an error} */
+    public static HeartbeatAnswer refused(ErrorCode error, @Nullable String reason) {
         return new HeartbeatAnswer(error, reason, "", 0, Duration.ZERO, null);
     }
 }

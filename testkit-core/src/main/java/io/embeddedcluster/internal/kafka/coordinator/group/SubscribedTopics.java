@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param byMember topic ids; the key is the member id
  * @param partitionCounts the number of partitions of each topic
  */
-record SubscribedTopics(SortedMap<String, SortedSet<Uuid>> byMember, SortedMap<Uuid, Integer> partitionCounts) {
+public record SubscribedTopics(SortedMap<String, SortedSet<Uuid>> byMember, SortedMap<Uuid, Integer> partitionCounts) {
 
     static SubscribedTopics of(Collection<ConsumerMember> members, MetadataImage image, VisibleTopics visible) {
         TreeMap<String, SortedSet<Uuid>> byMember = new TreeMap<>();
@@ -47,7 +47,7 @@ record SubscribedTopics(SortedMap<String, SortedSet<Uuid>> byMember, SortedMap<U
     }
 
     /** {@return a hash that changes if a topic is created, deleted, or gets more partitions} */
-    long hash() {
+    public static long hash(SortedMap<Uuid, Integer> partitionCounts) {
         long hash = 0;
         for (var topic : partitionCounts.entrySet()) {
             hash = 31 * hash + topic.getKey().mostSignificantBits();

@@ -98,17 +98,20 @@ public final class OffsetCommitHandler extends RequestHandler<OffsetCommitReques
                                                 wanted,
                                                 results -> answer.accept(partition -> forClient(
                                                         results.getOrDefault(partition, ErrorCode.NONE),
-                                                        request.version())));
+                                                        request,
+                                                        shard)));
                             }
                         },
                         // If the group is being loaded, the client retries the commit.
                         error -> answer.accept(partition -> error));
     }
 
-    private static ErrorCode forClient(ErrorCode error, short version) {
-        return error == ErrorCode.GROUP_ID_NOT_FOUND && version < FIRST_VERSION_WITH_MEMBER_EPOCHS
-                ? ErrorCode.ILLEGAL_GENERATION
-                : error;
+    private static ErrorCode forClient(
+            ErrorCode error, Request<OffsetCommitRequest, OffsetCommitResponse> request, GroupShard shard) {
+        // observed: for a share group, each version gets GROUP_ID_NOT_FOUND
+        boolean isMissing = error == ErrorCode.GROUP_ID_NOT_FOUND
+                && shard.find(request.body().groupId()).isEmpty();
+        return isMissing && request.version() < FIRST_VERSION_WITH_MEMBER_EPOCHS ? ErrorCode.ILLEGAL_GENERATION : error;
     }
 
     private CommittedOffset offset(OffsetCommitRequestPartition partition, Uuid topicId, long retentionMillis) {

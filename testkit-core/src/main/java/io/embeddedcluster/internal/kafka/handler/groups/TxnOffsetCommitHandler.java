@@ -89,7 +89,7 @@ public final class TxnOffsetCommitHandler extends RequestHandler<TxnOffsetCommit
         TxnOffsetCommitRequest body = request.body();
         NamedPartitions named = named(request);
         Consumer<ErrorCode> refuse = request.later(error ->
-                request.respond(response(body, named, partition -> known(error, request.version()))));
+                request.respond(response(body, named, partition -> known(error, request.version(), false))));
         if (wanted(body, named).isEmpty() || body.groupId().isEmpty()) {
             refuse.accept(ErrorCode.INVALID_GROUP_ID);
             return;
@@ -144,6 +144,7 @@ public final class TxnOffsetCommitHandler extends RequestHandler<TxnOffsetCommit
     private void commit(Request<TxnOffsetCommitRequest, TxnOffsetCommitResponse> request, GroupShard shard) {
         TxnOffsetCommitRequest body = request.body();
         NamedPartitions named = named(request);
+        boolean exists = shard.find(body.groupId()).isPresent();
         shard.offsets()
                 .commitInTransaction(
                         body.groupId(),
@@ -155,8 +156,8 @@ public final class TxnOffsetCommitHandler extends RequestHandler<TxnOffsetCommit
                         request.later(results -> request.respond(response(
                                 body,
                                 named,
-                                partition ->
-                                        known(results.getOrDefault(partition, ErrorCode.NONE), request.version())))));
+                                partition -> known(
+                                        results.getOrDefault(partition, ErrorCode.NONE), request.version(), exists)))));
     }
 
     private SortedMap<TopicPartition, CommittedOffset> wanted(TxnOffsetCommitRequest body, NamedPartitions named) {
@@ -181,8 +182,9 @@ public final class TxnOffsetCommitHandler extends RequestHandler<TxnOffsetCommit
     }
 
     /** Older producers do not know these two errors, and would take them for fatal errors. */
-    private static ErrorCode known(ErrorCode error, short version) {
-        boolean isNew = error == ErrorCode.GROUP_ID_NOT_FOUND || error == ErrorCode.STALE_MEMBER_EPOCH;
+    private static ErrorCode known(ErrorCode error, short version, boolean groupExists) {
+        boolean isNew =
+                (error == ErrorCode.GROUP_ID_NOT_FOUND && !groupExists) || error == ErrorCode.STALE_MEMBER_EPOCH;
         return isNew && version < FIRST_VERSION_WITH_TOPIC_IDS ? ErrorCode.ILLEGAL_GENERATION : error;
     }
 

@@ -1,12 +1,16 @@
 package io.embeddedcluster.internal.kafka.coordinator.group.assignor;
 
 import io.embeddedcluster.internal.kafka.model.Uuid;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * A set of partitions. It is immutable, and contains no topic without partitions.
@@ -27,6 +31,22 @@ public record Assignment(SortedMap<Uuid, SortedSet<Integer>> partitions) {
             }
         });
         partitions = Collections.unmodifiableSortedMap(copy);
+    }
+
+    /** Reads an assignment from a message. Each message has its own class for the partitions of a topic. */
+    public static <T> Assignment of(
+            Collection<T> topics, Function<T, Uuid> topicId, Function<T, Collection<Integer>> partitions) {
+        TreeMap<Uuid, SortedSet<Integer>> read = new TreeMap<>();
+        topics.forEach(topic -> read.computeIfAbsent(topicId.apply(topic), id -> new TreeSet<>())
+                .addAll(partitions.apply(topic)));
+        return new Assignment(read);
+    }
+
+    /** {@return one entry of a message for each topic} */
+    public <T> List<T> byTopic(BiFunction<Uuid, List<Integer>, T> entry) {
+        return partitions.entrySet().stream()
+                .map(topic -> entry.apply(topic.getKey(), List.copyOf(topic.getValue())))
+                .toList();
     }
 
     /** {@return whether there is no partition} */
