@@ -74,6 +74,20 @@ final class ComparedBrokers implements AutoCloseable {
         settings.put("group.initial.rebalance.delay.ms", "0");
         settings.put("group.consumer.heartbeat.interval.ms", "5000");
         settings.put("group.consumer.assignment.interval.ms", "0");
+        settings.put("group.share.max.size", "1");
+        settings.put("group.share.heartbeat.interval.ms", "5000");
+        settings.put("group.share.assignment.interval.ms", "0");
+        settings.put("group.share.min.record.lock.duration.ms", "1000");
+        // A member must not lose its session or a lock in the middle of a story, or between two requests of a later
+        // story.
+        settings.put("group.share.max.session.timeout.ms", "3600000");
+        settings.put("group.share.session.timeout.ms", "3600000");
+        settings.put("group.share.max.record.lock.duration.ms", "3600000");
+        settings.put("group.share.record.lock.duration.ms", "3600000");
+        settings.put("share.coordinator.state.topic.num.partitions", "1");
+        settings.put("group.streams.heartbeat.interval.ms", "5000");
+        settings.put("group.streams.assignment.interval.ms", "0");
+        settings.put("group.streams.initial.rebalance.delay.ms", "0");
         // Offsets are deleted soon after they expire.
         settings.put("offsets.retention.check.interval.ms", "10");
         return settings;
@@ -82,9 +96,9 @@ final class ComparedBrokers implements AutoCloseable {
     /** Creates the internal topics, so that the first broker is the coordinator of all groups and transactions on both servers. */
     private static void createCoordinators(String addresses) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", addresses))) {
-            admin.createTopics(Stream.of("__consumer_offsets", "__transaction_state")
+            admin.createTopics(Stream.of("__consumer_offsets", "__transaction_state", "__share_group_state")
                             .map(name -> new NewTopic(name, Map.of(0, List.of(1)))
-                                    .configs(Map.of("cleanup.policy", "compact")))
+                                    .configs(Map.of("cleanup.policy", name.contains("share") ? "delete" : "compact")))
                             .toList())
                     .all()
                     .get(30, TimeUnit.SECONDS);

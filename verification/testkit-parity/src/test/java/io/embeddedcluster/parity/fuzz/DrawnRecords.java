@@ -2,6 +2,7 @@ package io.embeddedcluster.parity.fuzz;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
@@ -51,6 +52,14 @@ record DrawnRecords(ByteBuffer bytes, String description) {
             first = first.damaged(dice);
         }
         return dice.isOneIn(30) ? first.and(batch(dice)) : first;
+    }
+
+    /** {@return a valid batch with this many records} */
+    static DrawnRecords plain(int count) {
+        SimpleRecord[] records = new SimpleRecord[count];
+        Arrays.fill(records, new SimpleRecord(FIRST_TIMESTAMP, new byte[] {1}));
+        return new DrawnRecords(
+                MemoryRecords.withRecords(Compression.NONE, records).buffer(), count + " records");
     }
 
     private static DrawnRecords batch(Dice dice) {

@@ -56,10 +56,29 @@ final class FuzzedAlterConfigs extends FuzzedApi {
                 key,
                 Draw.oneOf(32),
                 Draw.mostly("workers", ""),
-                Draw.mostly(
-                        Draw.oneOf("consumer.session.timeout.ms", "consumer.heartbeat.interval.ms"),
-                        Draw.oneOf("unheard.of")),
-                Draw.oneOf("5000", "44999", "45000", "60000", "60001", "15001", "-1", "soon", "", null));
+                Draw.mostly(Draw.oneOf(FuzzedDescribeConfigs.OF_GROUPS.toArray()), Draw.oneOf("unheard.of")),
+                Draw.oneOf(
+                        "5000",
+                        "44999",
+                        "45000",
+                        "60000",
+                        "60001",
+                        "15001",
+                        "-1",
+                        "soon",
+                        "",
+                        null,
+                        "2",
+                        "11",
+                        "100",
+                        "true",
+                        "earliest",
+                        "by_duration:PT1H",
+                        "by_duration:x",
+                        "read_committed",
+                        "sticky",
+                        "__dlq",
+                        "a,a"));
     }
 
     static FuzzedAlterConfigs ofClientMetrics(ApiKeys key) {

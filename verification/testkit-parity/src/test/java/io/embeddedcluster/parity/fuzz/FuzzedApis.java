@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** All APIs whose answers are compared. */
@@ -55,7 +56,9 @@ final class FuzzedApis {
             all.add(FuzzedAlterConfigs.ofClientMetrics(key));
         }
         Set<Integer> keys = new TreeSet<>();
-        all.forEach(api -> keys.add((int) api.key().id));
+        Stream.of(all, ofShareGroups(), ofShareDelivery())
+                .flatMap(List::stream)
+                .forEach(api -> keys.add((int) api.key().id));
         all.add(new FuzzedApiVersions(keys));
         return all;
     }
@@ -64,6 +67,23 @@ final class FuzzedApis {
     static List<FuzzedApi> ofCoordinators() {
         List<FuzzedApi> all = new ArrayList<>(GroupApis.all());
         all.addAll(TransactionApis.all());
+        all.forEach(FuzzedApi::askCoordinator);
+        return all;
+    }
+
+    /** {@return a generator for each API key of share groups, and for the requests of other groups that can meet a share group} */
+    static List<FuzzedApi> ofShareGroups() {
+        List<FuzzedApi> all = new ArrayList<>(GroupApis.all());
+        all.addAll(ShareApis.ofGroups());
+        all.addAll(ShareApis.ofGroups());
+        all.addAll(ShareApis.ofStates());
+        all.forEach(FuzzedApi::askCoordinator);
+        return all;
+    }
+
+    /** {@return the generators for the delivery of records to the members of one share group} */
+    static List<FuzzedApi> ofShareDelivery() {
+        List<FuzzedApi> all = ShareDeliveryApis.all();
         all.forEach(FuzzedApi::askCoordinator);
         return all;
     }

@@ -1,10 +1,19 @@
 package io.embeddedcluster.parity.fuzz;
 
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Asks for the configs of topics, brokers and groups, and of resources without configs. */
 final class FuzzedDescribeConfigs extends FuzzedApi {
+
+    static final List<String> OF_GROUPS = List.of("""
+            consumer.session.timeout.ms consumer.heartbeat.interval.ms errors.deadletterqueue.copy.record.enable
+            errors.deadletterqueue.topic.name share.assignment.interval.ms share.auto.offset.reset share.delivery.count.limit
+            share.heartbeat.interval.ms share.isolation.level share.partition.max.record.locks share.record.lock.duration.ms
+            share.renew.acknowledge.enable share.session.timeout.ms streams.assignment.interval.ms streams.assignor.name
+            streams.heartbeat.interval.ms streams.initial.rebalance.delay.ms streams.num.standby.replicas
+            streams.rack.aware.assignment.tags streams.session.timeout.ms""".split("\\s+", -1));
 
     private FuzzedDescribeConfigs(Draw type, Draw name, Draw keyCount, Draw configs) {
         super(ApiKeys.DESCRIBE_CONFIGS);
@@ -52,7 +61,7 @@ final class FuzzedDescribeConfigs extends FuzzedApi {
                 Draw.oneOf(32),
                 Draw.mostly("workers", ""),
                 Draw.oneOf(1, 2),
-                Draw.oneOf("consumer.session.timeout.ms", "consumer.heartbeat.interval.ms", "unheard.of"));
+                Draw.mostly(Draw.oneOf(OF_GROUPS.toArray()), Draw.oneOf("unheard.of")));
     }
 
     static FuzzedDescribeConfigs ofClientMetrics() {
@@ -68,7 +77,8 @@ final class FuzzedDescribeConfigs extends FuzzedApi {
         for (Map<String, Object> result : each(answer, "results")) {
             each(result, "configs").forEach(config -> {
                 config.remove("documentation"); // the texts are Kafka's own
-                if ("consumer.heartbeat.interval.ms".equals(config.get("name"))) {
+                if (String.valueOf(config.get("name"))
+                        .matches(".*(heartbeat.interval|assignment.interval|rebalance.delay).ms")) {
                     config.remove("synonyms"); // our list of defaults is shorter
                 }
             });

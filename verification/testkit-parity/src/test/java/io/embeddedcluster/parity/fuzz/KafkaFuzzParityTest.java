@@ -8,10 +8,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +58,45 @@ class KafkaFuzzParityTest {
     @Test
     void randomRequestsToCoordinatorsAreAnsweredAlike() throws Exception {
         tell(1, 6, FuzzedApis.ofCoordinators()).areNone();
+    }
+
+    @Test
+    void randomRequestsAboutShareGroupsAreAnsweredAlike() throws Exception {
+        tell(11, 14, FuzzedApis.ofShareGroups()).areNone();
+    }
+
+    @Test
+    void randomShareFetchesAndAcknowledgementsAreAnsweredAlike() throws Exception {
+        tell(21, 23, FuzzedApis.ofShareDelivery()).areNone();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> scriptedShareRequestsAreAnsweredAlike() {
+        AtomicLong story = new AtomicLong(100);
+        return ShareCases.all().entrySet().stream()
+                .map(each -> DynamicTest.dynamicTest(each.getKey(), () -> {
+                    Findings findings = new Findings();
+                    try (FuzzedServer ours = brokers.ours();
+                            FuzzedServer real = brokers.real()) {
+                        new Story(story.incrementAndGet(), List.of(), ours, real)
+                                .follow(each.getValue(), findings::add);
+                    } catch (AssertionError end) {
+                        findings.add(end);
+                    }
+                    findings.areNone();
+                }));
+    }
+
+    @Test
+    @Tag("soak")
+    void manyRandomShareRequestsAreAnsweredAlike() throws Exception {
+        String[] seeds = System.getProperty("kafka.fuzz.seeds", "1000-1099").split("-", -1);
+        Findings findings = new Findings();
+        for (long seed = Long.parseLong(seeds[0]); seed <= Long.parseLong(seeds[1]); seed++) {
+            // A story must not find the groups of the story with the same seed in another test.
+            tell(-seed, seed % 2 == 0 ? FuzzedApis.ofShareGroups() : FuzzedApis.ofShareDelivery(), findings);
+        }
+        findings.areNone();
     }
 
     @Test
@@ -107,13 +150,17 @@ class KafkaFuzzParityTest {
     private static Findings tell(long firstSeed, long lastSeed, List<FuzzedApi> apis) throws IOException {
         Findings findings = new Findings();
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
-            try (FuzzedServer ours = brokers.ours();
-                    FuzzedServer real = brokers.real()) {
-                new Story(seed, apis, ours, real).tell(REQUESTS, findings::add);
-            } catch (AssertionError end) {
-                findings.add(end);
-            }
+            tell(seed, apis, findings);
         }
         return findings;
+    }
+
+    private static void tell(long seed, List<FuzzedApi> apis, Findings findings) throws IOException {
+        try (FuzzedServer ours = brokers.ours();
+                FuzzedServer real = brokers.real()) {
+            new Story(seed, apis, ours, real).tell(REQUESTS, findings::add);
+        } catch (AssertionError end) {
+            findings.add(end);
+        }
     }
 }

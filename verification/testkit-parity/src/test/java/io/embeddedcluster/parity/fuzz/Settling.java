@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -132,6 +133,37 @@ final class Settling {
                 }
                 answer = server.ask(1, new FuzzedApi(ApiKeys.OFFSET_FETCH), 1, ExpiringOffsets.fetchAlone(world));
             } while (!String.valueOf(answer).contains("committed_offset=-1"));
+        }
+    }
+
+    /** A group coordinator answers a heartbeat or new offsets before it has noted the states of the share-partitions. Waits for this. */
+    void awaitSharePartitions(Exchange exchange) throws IOException {
+        boolean initializes =
+                exchange.key() == ApiKeys.SHARE_GROUP_HEARTBEAT || exchange.key() == ApiKeys.ALTER_SHARE_GROUP_OFFSETS;
+        if (initializes && exchange.differences().isEmpty() && FuzzedApi.intOf(exchange.real(), "error_code") == 0) {
+            Set<String> expected = ShareApis.partitionsInitializedBy(exchange, world);
+            awaitAnswer(
+                    new FuzzedApi(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS),
+                    ShareApis.allOffsets(exchange.request().get("group_id")),
+                    answer -> ShareApis.partitions(FuzzedApi.each(
+                                    FuzzedApi.each(answer, "groups").get(0), "topics"))
+                            .containsAll(expected));
+        }
+    }
+
+    /** Asks the first broker of each server until its answer is as expected. */
+    void awaitAnswer(FuzzedApi api, Map<String, Object> request, Predicate<Map<String, Object>> isExpected)
+            throws IOException {
+        for (FuzzedServer server : List.of(ours, real)) {
+            long deadline = System.nanoTime() + PATIENCE_NANOS;
+            Map<String, Object> answer;
+            do {
+                answer = server.ask(1, api, api.key().latestVersion(false), request);
+                if (System.nanoTime() > deadline) {
+                    throw new AssertionError(
+                            world + ": " + nameOf(server) + " still answer " + request + " with " + answer);
+                }
+            } while (!isExpected.test(answer));
         }
     }
 

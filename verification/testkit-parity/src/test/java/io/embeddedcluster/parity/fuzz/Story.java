@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * Random requests from one seed. Our brokers and the real ones get them in the same order. Each story has its own topics, so that stories
@@ -46,12 +47,7 @@ final class Story {
 
     /** Sends this many requests. */
     void tell(int requests, Consumer<Exchange> compared) throws IOException {
-        World.PLACED.forEach((name, replicas) -> world.created(world.name(name), null));
-        for (FuzzedServer server : List.of(ours, real)) {
-            server.ask(1, new FuzzedCreateTopics(), 7, FuzzedCreateTopics.placed(world));
-        }
-        settling.awaitTopics();
-        settling.awaitReplicas();
+        begin();
         try {
             for (int number = 1; number <= requests; number++) {
                 Set<String> before = Set.copyOf(world.topics().keySet());
@@ -75,10 +71,36 @@ final class Story {
                 if (FuzzedProduce.isForFollowers(exchange.request(), world)) {
                     settling.awaitReplicas();
                 }
+                settling.awaitSharePartitions(exchange);
             }
         } finally {
             cleanUp();
         }
+    }
+
+    /** Sends the requests of a script instead of random ones. */
+    void follow(ThrowingConsumer<ShareScript> script, Consumer<Exchange> compared) throws Throwable {
+        begin();
+        try {
+            script.accept(new ShareScript(world, settling, (number, api, broker, request) -> {
+                Exchange exchange = exchange(
+                        number, api, new Scene(dice, world, broker, api.key().latestVersion(false), request));
+                compared.accept(exchange);
+                settling.awaitSharePartitions(exchange);
+                return exchange;
+            }));
+        } finally {
+            cleanUp();
+        }
+    }
+
+    private void begin() throws IOException {
+        World.PLACED.forEach((name, replicas) -> world.created(world.name(name), null));
+        for (FuzzedServer server : List.of(ours, real)) {
+            server.ask(1, new FuzzedCreateTopics(), 7, FuzzedCreateTopics.placed(world));
+        }
+        settling.awaitTopics();
+        settling.awaitReplicas();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.embeddedcluster.parity.fuzz;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,8 @@ final class World {
     private final Map<String, Long> startOffsets = new HashMap<>();
     private final Callers members = new Callers("");
     private final Callers producers = new Callers(-1L);
+
+    private final Map<List<Object>, ShareDeliveryApis.Session> shareSessions = new HashMap<>();
 
     World(long seed) {
         this.prefix = "s" + seed + "-";
@@ -131,6 +134,12 @@ final class World {
     /** {@return the open fetch sessions with this broker, each with its next epoch} */
     Map<Alias, Integer> sessions(int broker) {
         return sessions.computeIfAbsent(broker, unused -> new LinkedHashMap<>());
+    }
+
+    /** {@return the share session of a member with a broker} */
+    ShareDeliveryApis.Session shareSession(int broker, Object group, Object member) {
+        return shareSessions.computeIfAbsent(
+                Arrays.asList(broker, group, member), unused -> new ShareDeliveryApis.Session());
     }
 
     /** {@return the member of each group} */
