@@ -75,6 +75,7 @@ class ArchitectureTest extends ModuleRules {
             ".internal.kafka.login",
             ".internal.kafka.acl",
             ".internal.kafka.quota",
+            ".internal.kafka.share",
             ".internal.kafka.controller",
             ".internal.kafka.coordinator.streams",
             ".internal.kafka.coordinator.streams.topology",

@@ -59,6 +59,9 @@ import io.embeddedcluster.internal.kafka.server.IdleConnections;
 import io.embeddedcluster.internal.kafka.server.KafkaConnection;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
 import io.embeddedcluster.internal.kafka.server.RequestMemory;
+import io.embeddedcluster.internal.kafka.share.DeadLetterQueue;
+import io.embeddedcluster.internal.kafka.share.ShareContext;
+import io.embeddedcluster.internal.kafka.share.SharePartitions;
 import io.embeddedcluster.internal.kafka.znode.BrokerRegistrar;
 import io.embeddedcluster.internal.kafka.znode.MetadataWatcher;
 import io.embeddedcluster.internal.kafka.znode.PartitionStateStore;
@@ -112,6 +115,8 @@ public final class BrokerNode {
     private final TopicAutoCreator topicCreator;
     private final CoordinatorRuntime<GroupShard> groups;
     private final CoordinatorRuntime<TransactionShard> transactions;
+    private final SharePartitions shares;
+    private final ConfigAlterer configAlterer;
     private final RequestDispatcher dispatcher;
     private final ScramStore credentials;
     private final @Nullable AclStore acls;
@@ -174,6 +179,12 @@ public final class BrokerNode {
                 rules.coordinators(),
                 shareTimeout,
                 context -> new ShareStateShard(context, spec.config(), watcher::image, rules.shares()));
+        ShareContext shareContext =
+                new ShareContext(host, spec.config(), watcher::image, replicas, delayed, shareStates, rules.shares());
+        shares = new SharePartitions(
+                shareContext,
+                new DeadLetterQueue(shareContext, leaders, topic -> topicCreator.create(topic, partitions -> true)),
+                shareCoordinator);
         groups = new CoordinatorRuntime<>(
                 TopicName.CONSUMER_OFFSETS,
                 host,
@@ -227,9 +238,10 @@ public final class BrokerNode {
         idleConnections =
                 new IdleConnections(host, Duration.ofMillis(spec.config().longValue("connections.max.idle.ms")));
         Supplier<MetadataImage> image = watcher::image;
+        configAlterer = new ConfigAlterer(tree, watcher, config);
         List<HandlerGroup> handlers = List.of(
                 new LoginHandlers(host),
-                new ShareHandlers(shareCoordinator),
+                new ShareHandlers(shares),
                 new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
                 new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
                 new TopicHandlers(
@@ -245,7 +257,7 @@ public final class BrokerNode {
                         controller.elections(),
                         controller.reassignments(),
                         new Peers(host, "broker-" + nodeId + "-forwarding", FORWARDING_TIMEOUT)),
-                new ConfigHandlers(registration, config, image, new ConfigAlterer(tree, watcher, config)),
+                new ConfigHandlers(registration, config, image, configAlterer),
                 new GroupHandlers(
                         host.clock(),
                         image,
@@ -421,6 +433,16 @@ public final class BrokerNode {
     /** {@return the transactions that this broker coordinates} */
     public CoordinatorRuntime<TransactionShard> transactions() {
         return transactions;
+    }
+
+    /** {@return the share-partitions that this broker leads or stores} */
+    public SharePartitions shares() {
+        return shares;
+    }
+
+    /** {@return the object that changes the configs of topics, brokers and groups} */
+    public ConfigAlterer configAlterer() {
+        return configAlterer;
     }
 
     /** {@return the metrics that clients pushed to this broker} */

@@ -18,12 +18,12 @@ public final class KafkaVocabulary implements Vocabulary {
             access-refused acl-created acl-deleted append-failed batch-refused broker-id-taken broker-registered
             broker-serving broker-stopped broker-stopping check-timed-out client-closed client-held
             client-refused client-reset client-throttled connection-closed container-expired controller-elected
-            controller-resigned coordinator-began disk-sync-failed fetcher-disconnected follower-append-refused
+            controller-resigned coordinator-began dead-letter-failed disk-sync-failed fetcher-disconnected follower-append-refused
             follower-began group-rebalanced isr-changed leader-began leader-elected leader-ended leader-lost
             leadership-listener-failed locks-end log-cleaned log-deleted log-kept log-not-cleaned log-recovered
             log-restarted log-set-aside log-truncated malformed-request member-expel member-expelled member-left producer-fence
             offset-lookup-failed old-segments-deleted quorum-not-serving quorum-read-only quorum-remark
-            quorum-serving quota-removed quota-set replicas-changed request-refused response-too-long
+            quorum-serving quota-removed quota-set records-archived records-released replicas-changed request-refused response-too-long
             sasl-failed session-disconnect session-expire session-expired session-move token-not-issued
             token-refused topic-created topic-deleted topic-not-created transaction-aborted transaction-time-out user-added
             user-credential-changed user-password-changed user-removed weak-producer zk-connection-lost

@@ -47,6 +47,7 @@ public final class KafkaConnection implements StreamHandler {
     private ClientSoftware software = ClientSoftware.UNKNOWN;
     private ConnectionState state = new ConnectionState.Idle();
     private Timers.@Nullable Timer unmuting;
+    private @Nullable Runnable whenDisconnected;
     private boolean isNew = true;
     private boolean reading = true;
     private boolean dispatching;
@@ -170,6 +171,14 @@ public final class KafkaConnection implements StreamHandler {
         return state == response && received.waitingBytes() > 0;
     }
 
+    /** Runs the task after the connection has ended, in place of an earlier task. */
+    void onDisconnected(Runnable task) {
+        whenDisconnected = task;
+        if (hasEnded()) {
+            task.run();
+        }
+    }
+
     /** Closes the connection, because the broker stops. */
     public void close() {
         if (!hasEnded()) {
@@ -291,5 +300,8 @@ public final class KafkaConnection implements StreamHandler {
         before.onClosed();
         memory.release();
         onEnd.accept(this);
+        if (whenDisconnected != null) {
+            whenDisconnected.run();
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.kafka.wire.StringTooLongException;
 import io.embeddedcluster.internal.kafka.wire.Throttled;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -291,6 +292,11 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         pending.onAbandoned(task);
     }
 
+    /** Runs the task after the connection of this request has ended, in place of the task of an earlier request. */
+    public void onDisconnected(Runnable task) {
+        pending.connection().onDisconnected(task);
+    }
+
     /**
      * Runs the task if the client sends its next request without waiting for this response. The client then wants the response now, with
      * the data that exists.
@@ -353,6 +359,11 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     }
 
     private static boolean hasNoRecords(WireMessage response) {
+        if (response instanceof ShareFetchResponse shared) {
+            return shared.responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .allMatch(partition -> partition.acquiredRecords().isEmpty());
+        }
         return response instanceof FetchResponse fetch
                 && fetch.responses().stream()
                         .flatMap(topic -> topic.partitions().stream())
