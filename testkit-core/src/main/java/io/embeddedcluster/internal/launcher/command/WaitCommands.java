@@ -31,6 +31,11 @@ final class WaitCommands {
                 1,
                 words -> cluster.await().group(words.get(0)).hasNoLag());
         conditions.order(
+                "completed <transactional-id>",
+                1,
+                words -> cluster.await().transaction(words.get(0)).isCompleted());
+        conditions.order("quorum-leader", 0, words -> cluster.await().quorumLeader());
+        conditions.order(
                 "share-members <group> <count>",
                 2,
                 words -> cluster.await()
@@ -44,11 +49,6 @@ final class WaitCommands {
                 "share-no-lag <group>",
                 1,
                 words -> cluster.await().shareGroup(words.get(0)).hasNoLag());
-        conditions.order(
-                "completed <transactional-id>",
-                1,
-                words -> cluster.await().transaction(words.get(0)).isCompleted());
-        conditions.order("quorum-leader", 0, words -> cluster.await().quorumLeader());
     }
 
     void addTo(CommandTable commands) {

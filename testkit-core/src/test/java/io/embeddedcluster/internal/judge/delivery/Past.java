@@ -1,5 +1,9 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import java.util.Map;
+import io.embeddedcluster.internal.judge.operation.Acquired;
+import io.embeddedcluster.internal.judge.operation.Acknowledged;
+import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.effect.Guarantee;
@@ -47,7 +51,8 @@ final class Past {
     private final List<RecordBatch> log = new ArrayList<>();
     private final SortedSet<Integer> uncleanEpochs = new TreeSet<>();
     private final List<ReportedEffect> effects = new ArrayList<>();
-    private long nowMicros;
+    private Map<String, List<SharePartitionState>> shareGroups = Map.of();
+private long nowMicros;
     private String node = "broker-1";
     private int connection;
     private int leaderEpoch;
@@ -212,7 +217,21 @@ final class Past {
         return add(new Left(ok(client), member(client), "too slow"));
     }
 
-    Past ship(String... values) {
+    Past acquire(String client, long first, long last, int deliveryCount) {
+return acquire(ok(client), first, last, deliveryCount, leaderEpoch); }
+
+Past acquire(Call call, long first, long last, int deliveryCount, int epoch) {
+return add(new Acquired(call, member(call.client()), ORDERS, first, last, deliveryCount, epoch)); }
+
+Past acknowledge(Call call, long first, long last, Acknowledged.Type type) {
+return add(new Acknowledged(call, member(call.client()), ORDERS, first, last, type, leaderEpoch)); }
+
+/** The brokers have this state of the share group when it is checked. */
+Past shared(long startOffset, SharePartitionState.Range... ranges) {
+shareGroups = Map.of(GROUP, List.of(new SharePartitionState(ORDERS.topic(), 0, startOffset, 0, List.of(ranges))));
+return this; }
+
+Past ship(String... values) {
         Stream.of(values)
                 .forEach(value -> effects.add(new ReportedEffect(
                         "main", "shipped", RecordText.of(value), ok("main").beginMicros())));
@@ -222,8 +241,7 @@ final class Past {
     private Evidence evidence() {
         return new Evidence(
                 Effect.among(recording.operations(), effects),
-                List.of(new LeaderLog(ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs)),
-                mayCoordinatorsHaveLost);
+                List.of(new LeaderLog(ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs)), mayCoordinatorsHaveLost).withShareGroups(shareGroups);
     }
 
     List<Finding> findings(JournalEntry... journal) {
