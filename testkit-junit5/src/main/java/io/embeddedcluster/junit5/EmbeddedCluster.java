@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@link io.embeddedcluster.Broker} or {@link io.embeddedcluster.QuorumNode}, if the cluster has only one
  *   <li>{@code KafkaProducer<K, V>}: idempotent, {@code acks=all}, with serializers for the type arguments
  *   <li>{@code KafkaConsumer<K, V>}: reads from the earliest offset in its own group, with deserializers for the type arguments
+ *   <li>{@code KafkaShareConsumer<K, V>}: the same in a share group, with kafka-clients 4.1 or newer
  *   <li>Kafka's {@code Admin}
  *   <li>{@code ZooKeeper}, connected
  *   <li>{@code CuratorFramework}: started and connected, with a session timeout of 10 seconds; it retries for longer than an election takes

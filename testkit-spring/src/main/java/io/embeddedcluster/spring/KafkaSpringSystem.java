@@ -23,6 +23,7 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
             ConfigurableApplicationContext context, ClusterSpec<Cluster> spec, Supplier<Cluster> kafka) {
         ClusterBeans.register(context, Cluster.class, () -> kafka.get());
         ClusterPlan plan = ((KafkaClusterSpec) spec).plan();
+        context.getBeanFactory().addBeanPostProcessor(new ShareFactoryAddresses(kafka));
         if (!plan.access().isOpen()) {
             ConfigurableEnvironment environment = context.getEnvironment();
             ApplicationLogin login = new ApplicationLogin(environment, plan.access());

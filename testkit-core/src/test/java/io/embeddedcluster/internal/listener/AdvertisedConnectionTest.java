@@ -1,9 +1,5 @@
 package io.embeddedcluster.internal.listener;
 
-import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
-import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
-import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeRequest;
-import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
@@ -20,6 +16,10 @@ import io.embeddedcluster.internal.kafka.wire.message.HeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.HeartbeatResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -74,15 +74,34 @@ class AdvertisedConnectionTest {
     }
 
     @Test
-void aShareConsumerGetsTheAdvertisedAddressOfTheLeader() {
-ShareFetchResponse fetched = new ShareFetchResponse().nodeEndpoints(List.of(new ShareFetchResponse.NodeEndpoint().nodeId(1).host("127.0.0.1").port(9092)));
-ShareAcknowledgeResponse refused = new ShareAcknowledgeResponse().nodeEndpoints(List.of(new ShareAcknowledgeResponse.NodeEndpoint().nodeId(1).host("127.0.0.1").port(9092)));
+    void aShareConsumerGetsTheAdvertisedAddressOfTheLeader() {
+        ShareFetchResponse fetched = new ShareFetchResponse()
+                .nodeEndpoints(List.of(new ShareFetchResponse.NodeEndpoint()
+                        .nodeId(1)
+                        .host("127.0.0.1")
+                        .port(9092)));
+        ShareAcknowledgeResponse refused = new ShareAcknowledgeResponse()
+                .nodeEndpoints(List.of(new ShareAcknowledgeResponse.NodeEndpoint()
+                        .nodeId(1)
+                        .host("127.0.0.1")
+                        .port(9092)));
 
-assertThat(List.of(answer(ApiKey.SHARE_FETCH, 2, new ShareFetchRequest(), fetched, ShareFetchResponse.TYPE).nodeEndpoints(),
-answer(ApiKey.SHARE_ACKNOWLEDGE, 2, new ShareAcknowledgeRequest(), refused, ShareAcknowledgeResponse.TYPE).nodeEndpoints()))
-.allSatisfy(endpoints -> assertThat(endpoints).hasToString("[NodeEndpoint(nodeId=1, host=docker, port=4001, rack=null)]")); }
+        assertThat(List.of(
+                        answer(ApiKey.SHARE_FETCH, 2, new ShareFetchRequest(), fetched, ShareFetchResponse.TYPE)
+                                .nodeEndpoints(),
+                        answer(
+                                        ApiKey.SHARE_ACKNOWLEDGE,
+                                        2,
+                                        new ShareAcknowledgeRequest(),
+                                        refused,
+                                        ShareAcknowledgeResponse.TYPE)
+                                .nodeEndpoints()))
+                .allSatisfy(endpoints -> assertThat(endpoints)
+                        .hasToString("[NodeEndpoint(nodeId=1, host=docker, port=4001, rack=null)]"));
+    }
 
-@Test void oldClientsGetOneCoordinator() {
+    @Test
+    void oldClientsGetOneCoordinator() {
         FindCoordinatorResponse found =
                 new FindCoordinatorResponse().nodeId(1).host("127.0.0.1").port(9092);
         FindCoordinatorResponse heard =

@@ -37,6 +37,41 @@ class LanesTest {
                 new Operation(client, "broker-1", "assign", "g", detail, Outcome.OK, millis * 1_000, millis * 1_000));
     }
 
+    private void share(long millis, String client, String function, String detail) {
+        cluster.operations.add(new Operation(
+                client,
+                "broker-1",
+                function,
+                "orders-0",
+                "group=g member=" + client + " " + detail,
+                Outcome.OK,
+                millis * 1_000,
+                millis * 1_000));
+    }
+
+    @Test
+    void lockLastsUntilItsAcknowledgementItsTimeoutOrTheNextLeader() {
+        share(10, "x", "acquire", "offsets=0..3 delivery=1");
+        share(15, "x", "acknowledge", "offsets=0..3 type=renew");
+        share(20, "x", "acknowledge", "offsets=1..1 type=accept");
+        cluster.at(
+                29,
+                "broker-1",
+                "records-released",
+                "group=g topicPartition=orders-0 member=x offsets=2..3 reason=lock-timeout");
+        cluster.at(40, "broker-1", "leader-elected", "topicPartition=orders-0 leader=2");
+        share(50, "y", "acquire", "offsets=2..3 delivery=2");
+
+        assertThat(run().groups().get(0).spans())
+                .extracting(span -> span.beginMicros() / 1_000 + ".." + span.endMicros() / 1_000 + " " + span.label()
+                        + " " + span.detail())
+                .containsExactly(
+                        "10..20 x offsets=1..1 delivery=1",
+                        "10..30 x offsets=2..3 delivery=1",
+                        "10..40 x offsets=0..0 delivery=1",
+                        "50..100 y offsets=2..3 delivery=2");
+    }
+
     @Test
     void killEndsAllRolesAndLeadershipsButPauseDoesNot() {
         cluster.at(0, "broker-1", "start", "");

@@ -64,5 +64,12 @@ record BrokerCoordinatorFaults(BrokerGroups groups, BrokerTransactions transacti
     }
 
     @Override
-    public void endShareSessions(String groupId, String memberId) {}
+    public void endShareSessions(String groupId, String memberId) {
+        groups.shares().endSessions(groupId, memberId);
+    }
+
+    @Override
+    public boolean endLocks(String groupId, Predicate<String> memberIds) {
+        return groups.shares().endLocks(groupId, memberIds);
+    }
 }

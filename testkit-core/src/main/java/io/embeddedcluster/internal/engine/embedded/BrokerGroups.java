@@ -8,6 +8,8 @@ import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupDescription;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupDescription.MemberDescription;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
+import io.embeddedcluster.internal.kafka.coordinator.group.share.ShareGroup;
+import io.embeddedcluster.internal.kafka.coordinator.streams.StreamsGroup;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
@@ -130,13 +132,30 @@ final class BrokerGroups implements Groups {
 
     @Override
     public Optional<List<SharePartitionState>> sharePartitions(String groupId) {
-        return Optional.empty();
+        return ask(groupId, shard -> shard.find(groupId, ShareGroup.class).map(ShareGroup::sharePartitions))
+                .flatMap(found -> found)
+                .map(partitions -> partitions.stream()
+                        .map(partition -> shares().state(groupId, partition))
+                        .toList());
+    }
+
+    BrokerShares shares() {
+        return new BrokerShares(running);
     }
 
     @Override
-    public void deleteUnused() {}
+    public void deleteUnused() {
+        new GroupRemoval(running, this).deleteUnused();
+    }
 
+    /** {@return the topics that a subtopology of a streams group reads; empty unless this broker coordinates the group} Threading: its event loop. */
     static List<String> inputs(BrokerNode broker, String groupId, String subtopologyId) {
-        return List.of();
+        return broker.groups()
+                .shardOf(groupId)
+                .fold(
+                        shard -> shard.find(groupId, StreamsGroup.class)
+                                .map(group -> group.state().topology().sources(subtopologyId))
+                                .orElse(List.of()),
+                        error -> List.of());
     }
 }

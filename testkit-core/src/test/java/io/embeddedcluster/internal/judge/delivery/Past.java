@@ -1,17 +1,16 @@
 package io.embeddedcluster.internal.judge.delivery;
 
-import java.util.Map;
-import io.embeddedcluster.internal.judge.operation.Acquired;
-import io.embeddedcluster.internal.judge.operation.Acknowledged;
-import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.check.ReleasedRecords;
 import io.embeddedcluster.internal.judge.operation.AbortedStart;
+import io.embeddedcluster.internal.judge.operation.Acknowledged;
+import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Assigned;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Committed;
@@ -35,6 +34,7 @@ import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -52,7 +52,7 @@ final class Past {
     private final SortedSet<Integer> uncleanEpochs = new TreeSet<>();
     private final List<ReportedEffect> effects = new ArrayList<>();
     private Map<String, List<SharePartitionState>> shareGroups = Map.of();
-private long nowMicros;
+    private long nowMicros;
     private String node = "broker-1";
     private int connection;
     private int leaderEpoch;
@@ -218,20 +218,25 @@ private long nowMicros;
     }
 
     Past acquire(String client, long first, long last, int deliveryCount) {
-return acquire(ok(client), first, last, deliveryCount, leaderEpoch); }
+        return acquire(ok(client), first, last, deliveryCount, leaderEpoch);
+    }
 
-Past acquire(Call call, long first, long last, int deliveryCount, int epoch) {
-return add(new Acquired(call, member(call.client()), ORDERS, first, last, deliveryCount, epoch)); }
+    Past acquire(Call call, long first, long last, int deliveryCount, int epoch) {
+        return add(new Acquired(call, member(call.client()), ORDERS, first, last, deliveryCount, epoch));
+    }
 
-Past acknowledge(Call call, long first, long last, Acknowledged.Type type) {
-return add(new Acknowledged(call, member(call.client()), ORDERS, first, last, type, leaderEpoch)); }
+    Past acknowledge(Call call, long first, long last, Acknowledged.Type type) {
+        return add(new Acknowledged(call, member(call.client()), ORDERS, first, last, type, leaderEpoch));
+    }
 
-/** The brokers have this state of the share group when it is checked. */
-Past shared(long startOffset, SharePartitionState.Range... ranges) {
-shareGroups = Map.of(GROUP, List.of(new SharePartitionState(ORDERS.topic(), 0, startOffset, 0, List.of(ranges))));
-return this; }
+    /** The brokers have this state of the share group when it is checked. */
+    Past shared(long startOffset, SharePartitionState.Range... ranges) {
+        shareGroups =
+                Map.of(GROUP, List.of(new SharePartitionState(ORDERS.topic(), 0, startOffset, 0, List.of(ranges))));
+        return this;
+    }
 
-Past ship(String... values) {
+    Past ship(String... values) {
         Stream.of(values)
                 .forEach(value -> effects.add(new ReportedEffect(
                         "main", "shipped", RecordText.of(value), ok("main").beginMicros())));
@@ -240,8 +245,10 @@ Past ship(String... values) {
 
     private Evidence evidence() {
         return new Evidence(
-                Effect.among(recording.operations(), effects),
-                List.of(new LeaderLog(ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs)), mayCoordinatorsHaveLost).withShareGroups(shareGroups);
+                        Effect.among(recording.operations(), effects),
+                        List.of(new LeaderLog(ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs)),
+                        mayCoordinatorsHaveLost)
+                .withShareGroups(shareGroups);
     }
 
     List<Finding> findings(JournalEntry... journal) {

@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -204,6 +206,28 @@ class ClusterCommandsTest {
             assertThat(answer("coordinator billing")).matches("ok broker-[12]");
             assertThat(json("group billing").getAsJsonObject().get("state").getAsString())
                     .isEqualTo("Stable");
+        }
+    }
+
+    @Test
+    void aShareGroupIsWaitedFor() {
+        Properties properties = cluster.clientProperties();
+        properties.setProperty("group.id", "packing");
+        cluster.createTopic(TopicSpec.of("parcels", 1, 1));
+        try (KafkaShareConsumer<String, String> consumer =
+                new KafkaShareConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("parcels"));
+            CompletableFuture<Integer> polled = CompletableFuture.supplyAsync(
+                    () -> consumer.poll(Duration.ofSeconds(30)).count());
+
+            assertThat(answer("await share-members packing 1")).isEqualTo("ok");
+            assertThat(answer("await share-start-offsets packing")).isEqualTo("ok");
+            assertThat(answer("produce parcels a coat")).startsWith("ok");
+            assertThat(polled.join()).isOne();
+            assertThat(answer("share-group packing"))
+                    .contains("\"locks\":[{\"topic\":\"parcels\",\"partition\":0,\"firstOffset\":0,");
+            consumer.commitSync();
+            assertThat(answer("await share-no-lag packing")).isEqualTo("ok");
         }
     }
 
