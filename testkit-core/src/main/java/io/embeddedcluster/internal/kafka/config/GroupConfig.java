@@ -119,16 +119,12 @@ public record GroupConfig(SortedMap<String, String> own, BrokerConfig broker) im
         if (own.containsKey(name)) {
             synonyms.add(new ConfigEntry.Synonym(name, Objects.requireNonNull(own.get(name)), ConfigSource.GROUP));
         }
-        synonyms.addAll(broker.synonyms(List.of("group." + name)));
-        return synonyms.isEmpty()
-                ? new ConfigEntry(
-                        name, definition.type(), definition.defaultText(), ConfigSource.DEFAULT, false, synonyms)
-                : new ConfigEntry(
-                        name,
-                        definition.type(),
-                        synonyms.get(0).value(),
-                        synonyms.get(0).source(),
-                        false,
-                        synonyms);
+        String preset = definition.defaultText();
+        synonyms.addAll(
+                preset == null
+                        ? broker.synonyms(List.of("group." + name))
+                        : List.of(new ConfigEntry.Synonym(name, preset, ConfigSource.DEFAULT)));
+        ConfigEntry.Synonym first = synonyms.get(0);
+        return new ConfigEntry(name, definition.type(), first.value(), first.source(), false, synonyms);
     }
 }

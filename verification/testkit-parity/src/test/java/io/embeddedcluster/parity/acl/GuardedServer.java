@@ -63,7 +63,7 @@ final class GuardedServer implements AutoCloseable {
     }
 
     private static Map<String, String> configs(boolean allowsWithoutAcl) {
-        return new TreeMap<>(Map.of(
+        Map<String, String> configs = new TreeMap<>(Map.of(
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "allow.everyone.if.no.acl.found", Boolean.toString(allowsWithoutAcl),
                 "super.users", "User:ANONYMOUS; User:admin", // the real broker does not log in to its controller
@@ -73,6 +73,11 @@ final class GuardedServer implements AutoCloseable {
                 "transaction.state.log.num.partitions", "1",
                 "transaction.state.log.replication.factor", "1",
                 "transaction.state.log.min.isr", "1"));
+        List.of("num.partitions", "replication.factor", "min.isr")
+                .forEach(name -> configs.put("share.coordinator.state.topic." + name, "1"));
+        // A member that sends no heartbeats stays until the end of the test.
+        List.of("session", "max.session").forEach(name -> configs.put("group.share." + name + ".timeout.ms", "900000"));
+        return configs;
     }
 
     static GuardedServer ours(List<String> users, boolean allowsWithoutAcl) {

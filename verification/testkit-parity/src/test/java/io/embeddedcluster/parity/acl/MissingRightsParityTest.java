@@ -15,6 +15,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -154,7 +155,7 @@ class MissingRightsParityTest {
 
     record Row(ApiKeys api, int lowest, int highest, String fields) {}
 
-    /** A broker with topics, committed offsets, a member of a group, and open transactions. */
+    /** A broker with topics, committed offsets, a member of a group, share groups, and open transactions. */
     private static final class Scene implements AutoCloseable {
 
         private final GuardedServer server;
@@ -183,6 +184,13 @@ class MissingRightsParityTest {
                         .all()
                         .get();
             }
+            createShareGroup("my-queue", "my-topic", "other");
+            createShareGroup("my-workers", "my-topic");
+            server.ask(
+                    GuardedServer.ADMIN,
+                    ApiKeys.SHARE_GROUP_HEARTBEAT,
+                    1,
+                    "groupId:my-workers,memberId:m,subscribedTopicNames:[my-topic]");
             Properties properties = server.adminProperties();
             properties.putAll(Map.of(
                     "group.id",
@@ -208,6 +216,20 @@ class MissingRightsParityTest {
                             .createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
                             .topicId(topic)
                             .get());
+        }
+
+        private void createShareGroup(String group, String... topics) throws Exception {
+            Map<TopicPartition, Long> offsets =
+                    Stream.of(topics).collect(Collectors.toMap(topic -> new TopicPartition(topic, 0), topic -> 0L));
+            server.admin().alterShareGroupOffsets(group, offsets).all().get();
+            GuardedServer.await(
+                    "the group has its share-partitions",
+                    () -> server.ask(
+                                    GuardedServer.ADMIN,
+                                    ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
+                                    1,
+                                    "groups:[{groupId:" + group + ",topics:null}]")
+                            .contains("my-topic"));
         }
 
         private void beginTransaction(String transactionalId) throws Exception {

@@ -32,6 +32,7 @@ class KafkaToolsTest {
     private static final String TOPICS = PACKAGE + "TopicCommand";
     private static final String CONFIGS = PACKAGE + "ConfigCommand";
     private static final String GROUPS = PACKAGE + "consumer.group.ConsumerGroupCommand";
+    private static final String SHARE_GROUPS = PACKAGE + "consumer.group.ShareGroupCommand";
     private static final String OFFSETS = PACKAGE + "GetOffsetShell";
     private static final String PRODUCER = PACKAGE + "ConsoleProducer";
     private static final String CONSUMER = PACKAGE + "consumer.ConsoleConsumer";
@@ -169,6 +170,31 @@ class KafkaToolsTest {
         assertThat(consume(17, topic, group, protocol)).isEqualTo(numbers(3, 20));
         tools.run(GROUPS, "--delete --group " + group);
         assertThat(tools.run(GROUPS, "--list")).doesNotContain(group);
+    }
+
+    @Test
+    void aShareGroupIsShownResetAndDeleted() {
+        create("jobs", "");
+        produce("jobs", numbers(0, 20));
+        String reset = "--reset-offsets --execute --group workers --topic jobs --to-offset ";
+        tools.run(SHARE_GROUPS, reset + 5);
+        assertThat(tools.run(SHARE_GROUPS, "--describe --group workers")).containsPattern("workers +jobs +0 +5 +15");
+
+        assertThat(tools.run(
+                        PACKAGE + "consumer.ConsoleShareConsumer",
+                        "--topic jobs --group workers --timeout-ms 30000 --max-messages 15"))
+                .contains(numbers(5, 20));
+        cluster.await().shareGroup("workers").isEmpty();
+        cluster.await().shareGroup("workers").hasNoLag();
+        assertThat(tools.run(SHARE_GROUPS, "--describe --group workers")).containsPattern("workers +jobs +0 +\\d+ +0");
+        assertThat(tools.run(SHARE_GROUPS, "--describe --state --group workers"))
+                .containsPattern("workers .* Empty +0");
+        assertThat(tools.run(PACKAGE + "GroupsCommand", "--list")).containsPattern("workers +Share +share");
+
+        assertThat(tools.run(SHARE_GROUPS, "--delete-offsets --group workers --topic jobs"))
+                .containsPattern("jobs +Successful");
+        tools.run(SHARE_GROUPS, "--delete --group workers");
+        assertThat(tools.run(SHARE_GROUPS, "--list")).doesNotContain("workers");
     }
 
     @Test

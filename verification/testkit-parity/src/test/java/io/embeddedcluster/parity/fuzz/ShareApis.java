@@ -32,13 +32,14 @@ final class ShareApis {
                 .unordered("groups", "topic_partitions");
     }
 
+    /** Leaves out partitions after the last one, because Kafka asks the share coordinator about them again and again for half a minute. */
     static FuzzedApi describeOffsets(Draw group, Draw topic) {
         return new FuzzedApi(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS)
                 .field("groups.group_id", group)
                 .field("groups.topics", Draw.oneOf(1, 2, 0, null, null))
                 .field("groups.topics.topic_name", topic)
                 .field("groups.topics.partitions", GroupApis.SOME)
-                .field("groups.topics.partitions.each", GroupApis.PARTITION)
+                .field("groups.topics.partitions.each", Draw.mostly(0, -1))
                 .unordered("topics", "partitions");
     }
 

@@ -113,8 +113,8 @@ final class ShareCases {
         });
         cases.put("offsets of partitions that do not exist are refused", s -> {
             s.alterOffset(7, 0).contains("error_code=" + UNKNOWN_TOPIC_OR_PARTITION.code());
-            s.describe();
-            s.alterOffset(-1, 0).contains("error_code=" + INVALID_REQUEST.code());
+            s.describe().contains("Empty");
+            s.alterOffset(-1, 0).contains(error(Errors.UNKNOWN_SERVER_ERROR));
             s.offsets().contains("topics=[]");
         });
     }
@@ -174,14 +174,14 @@ final class ShareCases {
             s.fetch("a", 2).contains(error(INVALID_SHARE_SESSION_EPOCH));
             s.acknowledge("a", 7, batch(0, 2, ACCEPT)).contains(error(INVALID_SHARE_SESSION_EPOCH));
             s.acknowledge("a", -1);
-            s.fetch("b", 0).contains(acquired(0, 2, 2));
+            s.fetch("b", 0, "max_wait_ms", 1000).contains(acquired(0, 2, 2));
         });
         cases.put("a new session keeps the locks, and a closed one frees them", s -> {
             s.fill(4);
             s.fetch("a", 0);
             s.fetchNothing("a", 0);
             s.fetch("a", -1, "topics", s.topics(0, batch(0, 1, ACCEPT))).doesNotContainPattern(ANY_ERROR);
-            s.fetch("b", 0).contains(acquired(2, 3, 2));
+            s.fetch("b", 0, "max_wait_ms", 1000).contains(acquired(2, 3, 2));
         });
         cases.put("ids and partitions are checked", s -> {
             s.fill(2);

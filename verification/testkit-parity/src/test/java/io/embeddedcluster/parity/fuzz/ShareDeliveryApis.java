@@ -2,6 +2,7 @@ package io.embeddedcluster.parity.fuzz;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -10,6 +11,8 @@ import org.apache.kafka.common.protocol.Errors;
  * of the topic. A fetch from several partitions could not be compared, because it ends as soon as one partition has records.
  */
 final class ShareDeliveryApis {
+
+    static final Set<ApiKeys> KEYS = Set.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
 
     private static final Draw QUEUE = scene -> scene.world().name("queue");
     private static final Draw HOME = scene -> scene.world().name("home");

@@ -56,6 +56,10 @@ final class Story {
                 }
                 Exchange exchange = exchange(number);
                 compared.accept(exchange);
+                if (ShareDeliveryApis.KEYS.contains(exchange.key())
+                        && !exchange.differences().isEmpty()) {
+                    return; // the servers now have different locks, so most later answers would differ too
+                }
                 if (user != null && RandomAcls.CHANGING.contains(exchange.key())) {
                     user.acls().awaitChanges();
                 }

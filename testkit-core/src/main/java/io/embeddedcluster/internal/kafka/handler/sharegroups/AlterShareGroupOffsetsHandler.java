@@ -51,12 +51,21 @@ public final class AlterShareGroupOffsetsHandler
         List<AlterShareGroupOffsetsResponseTopic> topics = request.body().topics().stream()
                 .map(topic -> check(groupId, topic, request.rights(), startOffsets))
                 .toList();
+        if (startOffsets.keySet().stream().anyMatch(key -> key.partition() < 0)) {
+            request.refuse(
+                    ErrorCode.UNKNOWN_SERVER_ERROR); // observed: Kafka fails while it makes the request to the share
+            // coordinators
+            return;
+        }
+        boolean namesTopic = topics.stream()
+                .anyMatch(topic ->
+                        !topic.topicId().equals(Uuid.ZERO) && request.rights().allows(READ, TOPIC, topic.topicName()));
         Consumer<Result<Map<SharePartitionKey, ErrorCode>>> answer = request.later(result ->
                 result.ifPresentOrElse(errors -> request.respond(response(groupId, topics, errors)), request::refuse));
         broker.use(
                 groupId,
                 true,
-                group -> group.partitions().alter(startOffsets, answer),
+                group -> group.partitions().alter(startOffsets, namesTopic, answer),
                 error -> request.respond(refused(error)));
     }
 
@@ -74,7 +83,7 @@ public final class AlterShareGroupOffsetsHandler
                 .topicId(topicId);
         for (var partition : topic.partitions()) {
             int index = partition.partitionIndex();
-            // The share coordinator refuses a negative index.
+
             boolean exists =
                     found.isPresent() && index < found.get().partitions().size();
             ErrorCode error = exists || refusal != ErrorCode.NONE ? refusal : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;

@@ -30,8 +30,8 @@ import io.embeddedcluster.internal.kafka.wire.message.ListOffsetsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.embeddedcluster.internal.kafka.wire.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.embeddedcluster.internal.kafka.wire.message.ListOffsetsResponse;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -88,10 +88,20 @@ public final class DescribeShareGroupOffsetsHandler
     private Result<List<DescribeShareGroupOffsetsRequestTopic>> wantedTopics(
             DescribeShareGroupOffsetsRequestGroup group, ErrorCode refusal, Rights rights) {
         List<DescribeShareGroupOffsetsRequestTopic> named = group.topics();
-        if (named != null || refusal != ErrorCode.NONE) {
-            return Result.of(refusal, Objects.requireNonNullElse(named, List.of()));
-        }
         MetadataImage image = broker.image();
+        if (refusal != ErrorCode.NONE) {
+            return new Result.Refused<>(refusal);
+        }
+        if (named != null) {
+            // observed: Kafka fails while it makes the request to the share coordinators
+            boolean fails = named.stream()
+                    .filter(topic -> image.topic(topic.topicName()).isPresent()
+                            && rights.allows(DESCRIBE, TOPIC, topic.topicName()))
+                    .anyMatch(topic -> group.groupId().isEmpty()
+                            || topic.partitions().isEmpty()
+                            || Collections.min(topic.partitions()) < 0);
+            return Result.of(fails ? ErrorCode.UNKNOWN_SERVER_ERROR : ErrorCode.NONE, named);
+        }
         return broker.coordinator()
                 .shardOf(group.groupId())
                 .map(shard -> shard.find(group.groupId(), ShareGroup.class)

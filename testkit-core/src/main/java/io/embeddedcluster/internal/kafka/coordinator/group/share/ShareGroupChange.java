@@ -137,8 +137,12 @@ final class ShareGroupChange {
     ShareGroupChange partitions(UnaryOperator<KnownPartitions> change) {
         KnownPartitions next = change.apply(state.partitions());
         if (!next.equals(state.partitions())) {
-            write(format.partitions(next, image));
+            writePartitions(next);
         }
         return this;
+    }
+
+    void writePartitions(KnownPartitions known) {
+        write(format.partitions(known, image));
     }
 }

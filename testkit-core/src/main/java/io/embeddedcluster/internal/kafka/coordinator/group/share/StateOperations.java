@@ -66,11 +66,20 @@ public final class StateOperations {
     /**
      * Replaces the states of partitions of an empty group, so that the group continues at these offsets.
      *
+     * @param namesTopic whether the request names an existing topic; as in Kafka, a new group then stays, also without a partition
      * @param answer gets the error of each partition
      */
     public void alter(
-            Map<SharePartitionKey, Long> startOffsets, Consumer<Result<Map<SharePartitionKey, ErrorCode>>> answer) {
-        ifEmpty(answer, done -> initialize(group.change(), startOffsets, done));
+            Map<SharePartitionKey, Long> startOffsets,
+            boolean namesTopic,
+            Consumer<Result<Map<SharePartitionKey, ErrorCode>>> answer) {
+        ifEmpty(answer, done -> {
+            ShareGroupChange change = group.change();
+            if (namesTopic && startOffsets.isEmpty()) {
+                change.writePartitions(change.state().partitions());
+            }
+            initialize(change, startOffsets, done);
+        });
     }
 
     private void initialize(
