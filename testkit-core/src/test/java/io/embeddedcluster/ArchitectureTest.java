@@ -258,11 +258,12 @@ class ArchitectureTest extends ModuleRules {
                 .and(DescribedPredicate.not(type(ProducedRecords.class)
                         .or(simpleName("FetchedBatches"))
                         .or(simpleName("LogFiles"))
+                        .or(simpleName("PartitionSource"))
                         .or(simpleName("HostedShard"))))
                 .should(callMethod(RecordBatch.class, "split", ByteBuffer.class))
                 .because(
                         "a produced batch is parsed where its request is read, a fetched one where it is appended, a stored one"
-                                + " where producers or coordinators learn from it")
+                                + " where producers, coordinators or share groups learn from it")
                 .check(code());
     }
 

@@ -124,6 +124,11 @@ public final class KafkaRelease {
         return isSince("3.7");
     }
 
+    /** {@return whether a standby task of a streams group becomes active, or the reverse, without being revoked first} */
+    public boolean changesTaskRolesInPlace() {
+        return isSince("4.4");
+    }
+
     /** {@return whether the host of an ACL can be a range of addresses; otherwise a range is a text that matches no client} */
     public boolean hasAclRanges() {
         return isSince("4.4");

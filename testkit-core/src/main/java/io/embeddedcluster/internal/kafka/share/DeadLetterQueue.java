@@ -175,9 +175,8 @@ public record DeadLetterQueue(ShareContext context, LeaderRequests leaders, Cons
             TreeMap<Long, LogRecord> originals = new TreeMap<>();
             if (context.configOf(source.key().groupId()).booleanValue("errors.deadletterqueue.copy.record.enable")) {
                 try {
-                    for (RecordBatch batch : RecordBatch.split(source.read(nextOffset, range.lastOffset() + 1, maxBytes)
-                            .records()
-                            .bytes())) {
+                    for (RecordBatch batch :
+                            PartitionSource.batchesOf(source.read(nextOffset, range.lastOffset() + 1, maxBytes))) {
                         batch.records().forEach(record -> originals.put(record.offset(), record));
                     }
                 } catch (RecordFormatException e) {

@@ -3,12 +3,14 @@ package io.embeddedcluster.internal.kafka.share;
 import io.embeddedcluster.internal.kafka.coordinator.sharestate.SharePartitionKey;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.replica.FoundOffset;
 import io.embeddedcluster.internal.kafka.replica.OffsetQuery;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
 import io.embeddedcluster.internal.kafka.replication.FetchParams;
 import io.embeddedcluster.internal.kafka.replication.ReplicaRead;
 import java.time.Duration;
+import java.util.List;
 
 /** Reads the log of a share-partition, as a consumer with the group's isolation level. */
 record PartitionSource(ShareContext context, SharePartitionKey key, TopicPartition partition) {
@@ -63,5 +65,9 @@ record PartitionSource(ShareContext context, SharePartitionKey key, TopicPartiti
             read = read(offset, limit);
         }
         return read;
+    }
+
+    static List<RecordBatch> batchesOf(ReplicaRead read) {
+        return RecordBatch.split(read.records().bytes());
     }
 }

@@ -9,7 +9,6 @@ import io.embeddedcluster.internal.kafka.log.LogRead;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
-import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.replica.FoundOffset;
 import io.embeddedcluster.internal.kafka.replication.ReplicaRead;
 import java.time.Duration;
@@ -149,11 +148,7 @@ public final class SharePartition {
                     read.error() == ErrorCode.OFFSET_OUT_OF_RANGE ? ApiError.NONE : new ApiError(read.error(), null));
         }
         return new Acquisition(
-                        records,
-                        RecordBatch.split(read.records().bytes()),
-                        demand,
-                        newLock(demand.memberId()),
-                        context.rules())
+                        records, PartitionSource.batchesOf(read), demand, newLock(demand.memberId()), context.rules())
                 .acquire(offset, read.aborted(), config());
     }
 

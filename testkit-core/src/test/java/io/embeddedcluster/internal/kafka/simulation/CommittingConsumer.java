@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A member of a group that reads its partitions. It commits its offsets now and then, and before it gives partitions up. */
@@ -29,9 +30,14 @@ final class CommittingConsumer implements GroupMembership.Worker, GroupMember {
             String topic,
             @Nullable String instanceId,
             GroupPromises promises) {
+        this(client, promises, worker -> protocol.member(client, groupId, topic, instanceId, worker));
+    }
+
+    CommittingConsumer(
+            BrokerClient client, GroupPromises promises, Function<GroupMembership.Worker, GroupMembership> protocol) {
         this.client = client;
         this.promises = promises;
-        membership = protocol.member(client, groupId, topic, instanceId, this);
+        membership = protocol.apply(this);
         offsets = new CommittedOffsets(membership, promises);
         membership.join();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.embeddedcluster.internal.host.simulated.SeedRange;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
 import io.embeddedcluster.internal.kafka.rules.CoordinatorRules;
+import io.embeddedcluster.internal.kafka.rules.ShareRules;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -13,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Goal: show that the simulations of {@link GroupSimulationTest} and {@link TransactionSimulationTest} find defects. Coordinators that
- * break a guarantee must fail, and the failure must name this guarantee.
+ * Goal: show that the simulations of {@link GroupSimulationTest}, {@link TransactionSimulationTest} and {@link ShareSimulationTest} find
+ * defects. Coordinators and leaders that break a guarantee must fail, and the failure must name this guarantee.
  *
  * <p>Method: as in {@link BrokerMutationTest}.
  *
@@ -27,6 +28,8 @@ class CoordinatorMutationTest {
 
     /** Either check may fail first, depending on what is missing. */
     private static final String ONCE = "output exactly once|committed offsets and output agree";
+
+    private static final String AGAIN = "an acknowledged record does not come again|a record is accepted once";
 
     /** Coordinators with one broken rule, the simulation that finds it, and a pattern for the message of the failure. */
     enum Mutation {
@@ -124,6 +127,72 @@ class CoordinatorMutationTest {
             public boolean isInTransaction(boolean isOpen, boolean isOfItsEpoch) {
                 return isOpen;
             }
+        }),
+        LETS_ANY_MEMBER_ACKNOWLEDGE(ShareSimulation::new, "no record is lost", new ShareRules() {
+            @Override
+            public boolean mayAcknowledge(boolean hasLock) {
+                return true;
+            }
+        }),
+        NEVER_ENDS_A_LOCK(ShareSimulation::new, "no record is held for ever", new ShareRules() {
+            @Override
+            public long lockEndMillis(long nowMillis, long durationMillis) {
+                return nowMillis + 3_600_000;
+            }
+        }),
+        COUNTS_ONLY_THE_FIRST_DELIVERY(ShareSimulation::new, "no record is held for ever", new ShareRules() {
+            @Override
+            public int nextDeliveryCount(int before) {
+                return 1;
+            }
+        }),
+        ARCHIVES_BEFORE_THE_LAST_DELIVERY(ShareSimulation::new, "no record is lost", new ShareRules() {
+            @Override
+            public boolean isExhausted(int deliveryCount, int limit) {
+                return deliveryCount >= limit - 1;
+            }
+        }),
+        DELIVERS_BEYOND_THE_LIMIT(ShareSimulation::new, "deliveries are counted", new ShareRules() {
+            @Override
+            public boolean isExhausted(int deliveryCount, int limit) {
+                return deliveryCount > limit;
+            }
+        }),
+        MOVES_THE_START_OFFSET_OVER_ACQUIRED_RECORDS(ShareSimulation::new, "no record is lost", new ShareRules() {
+            @Override
+            public boolean mayPass(boolean isFinal, boolean isAcquired) {
+                return isFinal || isAcquired;
+            }
+        }),
+        CONFIRMS_WHAT_IS_NOT_STORED(ShareSimulation::new, AGAIN, new ShareRules() {
+            @Override
+            public boolean isAcknowledged(boolean isStored) {
+                return true;
+            }
+        }),
+        RESTORES_ONLY_THE_START_OFFSET(ShareSimulation::new, AGAIN, new ShareRules() {
+            @Override
+            public boolean restoresRecords() {
+                return false;
+            }
+        }),
+        TAKES_WRITES_OF_FORMER_LEADERS(ShareSimulation::new, AGAIN, new ShareRules() {
+            @Override
+            public boolean isFenced(int leaderEpoch, int newestLeaderEpoch) {
+                return false;
+            }
+        }),
+        FORGETS_UPDATES_IN_A_SNAPSHOT(ShareSimulation::new, AGAIN, new ShareRules() {
+            @Override
+            public boolean snapshotsEarlierUpdates() {
+                return false;
+            }
+        }),
+        TELLS_A_LEADER_WHAT_IS_NOT_REPLICATED(ShareSimulation::new, AGAIN, new CoordinatorRules() {
+            @Override
+            public boolean awaitCommit() {
+                return false;
+            }
         });
 
         private final Pattern promise;
@@ -144,6 +213,15 @@ class CoordinatorMutationTest {
             this(simulations, promise, new BrokerRules() {
                 @Override
                 public CoordinatorRules coordinators() {
+                    return rules;
+                }
+            });
+        }
+
+        Mutation(BiFunction<Long, BrokerRules, SeededSimulation> simulations, String promise, ShareRules rules) {
+            this(simulations, promise, new BrokerRules() {
+                @Override
+                public ShareRules shares() {
                     return rules;
                 }
             });

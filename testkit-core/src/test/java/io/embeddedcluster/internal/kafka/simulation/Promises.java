@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,7 @@ final class Promises implements PromiseObserver {
     private final ControllerEpochs controllerEpochs = new ControllerEpochs();
     private final Map<NodeName, BrokerMachine> brokers = new HashMap<>();
     private @Nullable BrokerWorld world;
+    private Consumer<BrokerMachine> furtherCheck = broker -> {};
 
     /** The last observed state of one broker. */
     private static final class Seen {
@@ -150,6 +152,12 @@ final class Promises implements PromiseObserver {
 
     private void look(BrokerMachine broker) {
         broker.node().ifPresent(node -> look(broker, node));
+        furtherCheck.accept(broker);
+    }
+
+    /** Runs another check after each event of a broker. */
+    void alsoCheck(Consumer<BrokerMachine> check) {
+        furtherCheck = check;
     }
 
     private Optional<BrokerMachine> broker(@Nullable NodeName name) {

@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupStateReque
 import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupStateResponse;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupStateResponse.DeleteStateResult;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupStateResponse.PartitionResult;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -29,14 +28,11 @@ final class DeleteCall extends StateCall<DeleteShareGroupStateRequest, DeleteSha
 
     @Override
     public Map<SharePartitionKey, ShareState> parts(DeleteShareGroupStateRequest request) {
-        Map<SharePartitionKey, ShareState> parts = new LinkedHashMap<>();
-        for (DeleteStateData topic : request.topics()) {
-            for (PartitionData asked : topic.partitions()) {
-                parts.put(
-                        new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()), ShareState.EMPTY);
-            }
-        }
-        return parts;
+        return partsOf(
+                request.topics(),
+                DeleteStateData::partitions,
+                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
+                asked -> ShareState.EMPTY);
     }
 
     @Override

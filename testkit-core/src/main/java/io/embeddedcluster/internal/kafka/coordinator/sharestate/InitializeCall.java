@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.kafka.wire.message.InitializeShareGroupStateR
 import io.embeddedcluster.internal.kafka.wire.message.InitializeShareGroupStateResponse;
 import io.embeddedcluster.internal.kafka.wire.message.InitializeShareGroupStateResponse.InitializeStateResult;
 import io.embeddedcluster.internal.kafka.wire.message.InitializeShareGroupStateResponse.PartitionResult;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -35,15 +34,11 @@ final class InitializeCall extends StateCall<InitializeShareGroupStateRequest, I
 
     @Override
     public Map<SharePartitionKey, ShareState> parts(InitializeShareGroupStateRequest request) {
-        Map<SharePartitionKey, ShareState> parts = new LinkedHashMap<>();
-        for (InitializeStateData topic : request.topics()) {
-            for (PartitionData asked : topic.partitions()) {
-                parts.put(
-                        new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                        ShareState.initial(asked.stateEpoch(), asked.startOffset()));
-            }
-        }
-        return parts;
+        return partsOf(
+                request.topics(),
+                InitializeStateData::partitions,
+                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
+                asked -> ShareState.initial(asked.stateEpoch(), asked.startOffset()));
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateRequest
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateResponse.PartitionResult;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateResponse.ReadStateResult;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -29,15 +28,11 @@ final class ReadCall extends StateCall<ReadShareGroupStateRequest, ReadShareGrou
 
     @Override
     public Map<SharePartitionKey, ShareState> parts(ReadShareGroupStateRequest request) {
-        Map<SharePartitionKey, ShareState> parts = new LinkedHashMap<>();
-        for (ReadStateData topic : request.topics()) {
-            for (PartitionData asked : topic.partitions()) {
-                parts.put(
-                        new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                        ShareState.ofLeader(asked.leaderEpoch()));
-            }
-        }
-        return parts;
+        return partsOf(
+                request.topics(),
+                ReadStateData::partitions,
+                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
+                asked -> ShareState.ofLeader(asked.leaderEpoch()));
     }
 
     @Override

@@ -86,13 +86,13 @@ public final class ShareStateShard implements CoordinatorShard {
 
     void initialize(SharePartitionKey key, ShareState initial, Consumer<StateAnswer> answer) {
         if (initial.stateEpoch() < 0) {
-            answer.accept(negative("state epoch"));
+            answer.accept(StateAnswer.negative("state epoch"));
         } else if (find(key)
                 .filter(state -> state.stateEpoch() > initial.stateEpoch())
                 .isPresent()) {
             answer.accept(StateAnswer.of(ErrorCode.FENCED_STATE_EPOCH));
         } else {
-            answer(append(snapshot(key, initial)), ShareState.EMPTY, answer);
+            answer(key, () -> append(snapshot(key, initial)), ShareState.EMPTY, answer);
         }
     }
 
@@ -103,7 +103,10 @@ public final class ShareStateShard implements CoordinatorShard {
             ShareState update = new ShareState(
                     state.stateEpoch(), asked.leaderEpoch(), state.startOffset(), state.completeCount(), List.of());
             answer(
-                    asked.leaderEpoch() == before.newestLeaderEpoch() ? ErrorCode.NONE : update(key, before, update),
+                    key,
+                    () -> asked.leaderEpoch() == before.newestLeaderEpoch()
+                            ? ErrorCode.NONE
+                            : update(key, before, update),
                     state,
                     answer);
         });
@@ -116,7 +119,8 @@ public final class ShareStateShard implements CoordinatorShard {
                 "Write",
                 answer,
                 before -> answer(
-                        change.stateEpoch() < before.state().stateEpoch()
+                        key,
+                        () -> change.stateEpoch() < before.state().stateEpoch()
                                 ? ErrorCode.FENCED_STATE_EPOCH
                                 : update(key, before, before.state().updateFor(change)),
                         ShareState.EMPTY,
@@ -125,23 +129,14 @@ public final class ShareStateShard implements CoordinatorShard {
 
     void delete(SharePartitionKey key, Consumer<StateAnswer> answer) {
         answer(
-                stored.containsKey(key) ? append(StateRecords.tombstone(key)) : ErrorCode.NONE,
+                key,
+                () -> stored.containsKey(key) ? append(StateRecords.tombstone(key)) : ErrorCode.NONE,
                 ShareState.EMPTY,
                 answer);
     }
 
     void summarize(SharePartitionKey key, Consumer<StateAnswer> answer) {
-        answer(ErrorCode.NONE, find(key).orElse(ShareState.NONE), answer);
-    }
-
-    /** Returns the refusal of a share-partition that cannot exist. */
-    Optional<StateAnswer> check(SharePartitionKey key) {
-        if (key.partition() < 0) {
-            return Optional.of(negative("partition id"));
-        }
-        return key.find(image.get()).isPresent()
-                ? Optional.empty()
-                : Optional.of(StateAnswer.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+        answer(key, () -> ErrorCode.NONE, find(key).orElse(ShareState.NONE), answer);
     }
 
     private void withState(
@@ -152,7 +147,7 @@ public final class ShareStateShard implements CoordinatorShard {
             Consumer<Stored> serve) {
         Stored found = stored.get(key);
         if (asked.leaderEpoch() < 0 || asked.stateEpoch() < 0) {
-            answer.accept(negative(asked.leaderEpoch() < 0 ? "leader epoch" : "state epoch"));
+            answer.accept(StateAnswer.negative(asked.leaderEpoch() < 0 ? "leader epoch" : "state epoch"));
         } else if (found == null) {
             answer.accept(StateAnswer.refused(
                     ErrorCode.INVALID_REQUEST, operation + " operation on uninitialized share partition not allowed."));
@@ -161,10 +156,6 @@ public final class ShareStateShard implements CoordinatorShard {
         } else {
             serve.accept(found);
         }
-    }
-
-    private static StateAnswer negative(String number) {
-        return StateAnswer.refused(ErrorCode.INVALID_REQUEST, "The " + number + " cannot be a negative number.");
     }
 
     private ErrorCode update(SharePartitionKey key, Stored before, ShareState update) {
@@ -193,7 +184,10 @@ public final class ShareStateShard implements CoordinatorShard {
         return error;
     }
 
-    private void answer(ErrorCode error, ShareState state, Consumer<StateAnswer> answer) {
+    /** Makes the change if the partition exists, and answers when it is committed. */
+    private void answer(
+            SharePartitionKey key, Supplier<ErrorCode> change, ShareState state, Consumer<StateAnswer> answer) {
+        ErrorCode error = key.find(image.get()).isPresent() ? change.get() : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         if (error != ErrorCode.NONE) {
             answer.accept(StateAnswer.of(error));
             return;

@@ -27,4 +27,8 @@ public record StateAnswer(ApiError error, ShareState state) {
     short errorCode() {
         return error.error().code();
     }
+
+    static StateAnswer negative(String number) {
+        return refused(ErrorCode.INVALID_REQUEST, "The " + number + " cannot be a negative number.");
+    }
 }

@@ -3,9 +3,12 @@ package io.embeddedcluster.internal.kafka.coordinator.sharestate;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.MessageType;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One of the five requests to a share coordinator, for its sender and for its receiver. Their messages have the same structure, but no
@@ -51,9 +54,28 @@ public abstract class StateCall<Q extends WireMessage, R extends WireMessage> {
     /** Returns the share-partitions of a request, each with the numbers that the request has for it. */
     public abstract Map<SharePartitionKey, ShareState> parts(Q request);
 
+    /** As in Kafka, a request has no parts at all if one of its topics has no partitions. */
+    static <T, P> Map<SharePartitionKey, ShareState> partsOf(
+            List<T> topics,
+            Function<T, List<P>> partitions,
+            BiFunction<T, P, SharePartitionKey> key,
+            Function<P, ShareState> asked) {
+        Map<SharePartitionKey, ShareState> parts = new LinkedHashMap<>();
+        if (topics.stream().map(partitions).noneMatch(List::isEmpty)) {
+            topics.forEach(topic -> partitions
+                    .apply(topic)
+                    .forEach(partition -> parts.put(key.apply(topic, partition), asked.apply(partition))));
+        }
+        return parts;
+    }
+
     /** Serves one share-partition of a request. */
     public void serve(ShareStateShard shard, SharePartitionKey key, ShareState asked, Consumer<StateAnswer> answer) {
-        shard.check(key).ifPresentOrElse(answer, () -> carryOut(shard, key, asked, answer));
+        if (key.partition() < 0) {
+            answer.accept(StateAnswer.negative("partition id"));
+        } else {
+            carryOut(shard, key, asked, answer);
+        }
     }
 
     abstract void carryOut(

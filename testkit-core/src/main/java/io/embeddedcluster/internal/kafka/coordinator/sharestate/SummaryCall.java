@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateSummary
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateSummaryResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateSummaryResponse.PartitionResult;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateSummaryResponse.ReadStateSummaryResult;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -33,14 +32,11 @@ final class SummaryCall extends StateCall<ReadShareGroupStateSummaryRequest, Rea
 
     @Override
     public Map<SharePartitionKey, ShareState> parts(ReadShareGroupStateSummaryRequest request) {
-        Map<SharePartitionKey, ShareState> parts = new LinkedHashMap<>();
-        for (ReadStateSummaryData topic : request.topics()) {
-            for (PartitionData asked : topic.partitions()) {
-                parts.put(
-                        new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()), ShareState.EMPTY);
-            }
-        }
-        return parts;
+        return partsOf(
+                request.topics(),
+                ReadStateSummaryData::partitions,
+                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
+                asked -> ShareState.EMPTY);
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateReques
 import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateResponse;
 import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateResponse.PartitionResult;
 import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateResponse.WriteStateResult;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -41,26 +40,22 @@ final class WriteCall extends StateCall<WriteShareGroupStateRequest, WriteShareG
 
     @Override
     public Map<SharePartitionKey, ShareState> parts(WriteShareGroupStateRequest request) {
-        Map<SharePartitionKey, ShareState> parts = new LinkedHashMap<>();
-        for (WriteStateData topic : request.topics()) {
-            for (PartitionData asked : topic.partitions()) {
-                parts.put(
-                        new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                        new ShareState(
-                                asked.stateEpoch(),
-                                asked.leaderEpoch(),
-                                asked.startOffset(),
-                                asked.deliveryCompleteCount(),
-                                asked.stateBatches().stream()
-                                        .map(batch -> new StateBatch(
-                                                batch.firstOffset(),
-                                                batch.lastOffset(),
-                                                batch.deliveryState(),
-                                                batch.deliveryCount()))
-                                        .toList()));
-            }
-        }
-        return parts;
+        return partsOf(
+                request.topics(),
+                WriteStateData::partitions,
+                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
+                asked -> new ShareState(
+                        asked.stateEpoch(),
+                        asked.leaderEpoch(),
+                        asked.startOffset(),
+                        asked.deliveryCompleteCount(),
+                        asked.stateBatches().stream()
+                                .map(batch -> new StateBatch(
+                                        batch.firstOffset(),
+                                        batch.lastOffset(),
+                                        batch.deliveryState(),
+                                        batch.deliveryCount()))
+                                .toList()));
     }
 
     @Override

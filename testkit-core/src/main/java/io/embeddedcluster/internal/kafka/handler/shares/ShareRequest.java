@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.kafka.handler.shares;
 import io.embeddedcluster.internal.kafka.acl.Operation;
 import io.embeddedcluster.internal.kafka.acl.ResourceKind;
 import io.embeddedcluster.internal.kafka.acl.Rights;
+import io.embeddedcluster.internal.kafka.coordinator.group.share.Answers;
 import io.embeddedcluster.internal.kafka.coordinator.sharestate.SharePartitionKey;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
@@ -14,6 +15,8 @@ import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.share.Acknowledgement;
 import io.embeddedcluster.internal.kafka.share.SharePartitions;
 import io.embeddedcluster.internal.kafka.share.ShareSession;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,28 +56,36 @@ record ShareRequest(
 
     /** Carries out the acknowledgements, closes the session if the epoch says so, and passes the result of each partition. */
     void acknowledge(ShareSession session, int epoch, Consumer<Map<SharePartitionKey, ApiError>> done) {
-        Answers.<List<Acknowledgement>, ApiError>collect(
-                acknowledgements,
-                (part, answer) -> acknowledge(part.getKey(), session.memberId(), part.getValue(), answer),
-                request.later(results -> {
+        Map<SharePartitionKey, ApiError> results = new LinkedHashMap<>();
+        Map<SharePartitionKey, List<Acknowledgement>> valid = new LinkedHashMap<>();
+        acknowledgements.forEach((key, ranges) -> {
+            ErrorCode error = check(key);
+            if (error != ErrorCode.UNKNOWN_TOPIC_ID && !Acknowledgement.areWellFormed(ranges, mayRenew)) {
+                error = ErrorCode.INVALID_REQUEST;
+            }
+            if (error != ErrorCode.NONE) {
+                results.put(key, new ApiError(error, null));
+            } else if (!ranges.isEmpty()) {
+                valid.put(key, ranges);
+            }
+        });
+        Answers.<SharePartitionKey, ApiError>gather(
+                valid.keySet(),
+                (key, answer) ->
+                        shares.acknowledge(key, session.memberId(), valid.getOrDefault(key, List.of()), answer),
+                request.later(answers -> {
+                    Iterator<ApiError> next = answers.iterator();
+                    valid.keySet().forEach(key -> results.put(key, next.next()));
+                    // As in Kafka, partitions without ranges get a result only beside a partition that has valid
+                    // ranges.
+                    if (!valid.isEmpty()) {
+                        acknowledgements.keySet().forEach(key -> results.putIfAbsent(key, ApiError.NONE));
+                    }
                     if (epoch == ShareSession.CLOSE) {
                         shares.close(session);
                     }
                     done.accept(results);
                 }));
-    }
-
-    private void acknowledge(
-            SharePartitionKey key, String memberId, List<Acknowledgement> ranges, Consumer<ApiError> answer) {
-        ErrorCode error = check(key);
-        if (error != ErrorCode.UNKNOWN_TOPIC_ID && !Acknowledgement.areWellFormed(ranges, mayRenew)) {
-            error = ErrorCode.INVALID_REQUEST;
-        }
-        if (error != ErrorCode.NONE || ranges.isEmpty()) {
-            answer.accept(new ApiError(error, null));
-        } else {
-            shares.acknowledge(key, memberId, ranges, answer);
-        }
     }
 
     /** Returns NONE if the partition exists and the member may read it. */

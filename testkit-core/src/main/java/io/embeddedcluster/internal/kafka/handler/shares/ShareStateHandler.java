@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,9 +43,17 @@ final class ShareStateHandler<Q extends WireMessage, R extends WireMessage> exte
     @Override
     public void handle(Request<Q, R> request) {
         Map<SharePartitionKey, ShareState> parts = call.parts(request.body());
-        // As in Kafka, the response for an empty group id is empty.
-        parts.keySet().removeIf(key -> key.groupId().isEmpty());
-        Answers.collect(parts, this::serve, request.later(answers -> request.respond(call.response(answers))));
+        // As in Kafka, the response for an empty group id is empty. Our brokers always need an answer.
+        parts.keySet()
+                .removeIf(key -> key.groupId().isEmpty() && !request.context().isInternal());
+        Map<SharePartitionKey, StateAnswer> answers = new LinkedHashMap<>();
+        request.<Map.Entry<SharePartitionKey, ShareState>, StateAnswer>respondToEach(
+                List.copyOf(parts.entrySet()),
+                (part, done) -> serve(part, answer -> {
+                    answers.put(part.getKey(), answer);
+                    done.accept(answer);
+                }),
+                all -> call.response(answers));
     }
 
     private void serve(Map.Entry<SharePartitionKey, ShareState> part, Consumer<StateAnswer> answer) {
