@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.coordinator.streams;
 
+import java.util.List;
+import java.util.function.Function;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.Task;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.TaskProgress;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.Tasks;
@@ -24,10 +27,16 @@ record StreamsFencing(String groupId, StreamsState state) {
      * @param maxSize how many members the group can have
      */
     Optional<ApiError> check(StreamsHeartbeat heartbeat, int maxSize) {
-        return heartbeat.joins()
-                ? checkJoin(heartbeat, maxSize).or(() -> checkTopology(heartbeat))
-                : checkMember(heartbeat).or(() -> heartbeat.leaves() ? Optional.empty() : checkEpoch(heartbeat));
-    }
+        if (heartbeat.joins()) { return checkJoin(heartbeat, maxSize).or(() -> checkTags(heartbeat)).or(() -> checkTopology(heartbeat)); }
+return heartbeat.leaves() ? checkMember(heartbeat) : checkMember(heartbeat).or(() -> checkEpoch(heartbeat)).or(() -> checkTags(heartbeat)); }
+
+private static Optional<ApiError> checkTags(StreamsHeartbeat heartbeat) {
+List<StreamsGroupHeartbeatRequest.KeyValue> tags = heartbeat.body().clientTags();
+return tags == null ? Optional.empty() : checkDistinct(tags, StreamsGroupHeartbeatRequest.KeyValue::key); }
+
+/** Observed: broker 4.4 fails if a key comes twice. */
+private static <T> Optional<ApiError> checkDistinct(List<T> all, Function<T, String> key) {
+return all.stream().map(key).distinct().count() < all.size() ? refuse(ErrorCode.UNKNOWN_SERVER_ERROR, null) : Optional.empty(); }
 
     private Optional<ApiError> checkJoin(StreamsHeartbeat heartbeat, int maxSize) {
         String instanceId = heartbeat.body().instanceId();
@@ -52,12 +61,8 @@ record StreamsFencing(String groupId, StreamsState state) {
         StreamsGroupTopologyValue sent =
                 Topology.stored(Objects.requireNonNull(heartbeat.body().topology()));
         Topology topology = Topology.of(sent);
-        if (topology.subtopologies().size() < sent.subtopologies().size()) {
-            return refuse(ErrorCode.UNKNOWN_SERVER_ERROR, null); // observed: broker 4.4 fails if an id comes twice
-        }
-        return state.hasTopology() && topology.epoch() >= state.topology().epoch() && !topology.equals(state.topology())
-                ? refuse(ErrorCode.INVALID_REQUEST, "Topology updates are not supported yet.")
-                : Optional.empty();
+        boolean isUpdate = state.hasTopology() && topology.epoch() >= state.topology().epoch() && !topology.equals(state.topology());
+return checkDistinct(sent.subtopologies(), StreamsGroupTopologyValue.Subtopology::subtopologyId).or(() -> isUpdate ? refuse(ErrorCode.INVALID_REQUEST, "Topology updates are not supported yet.") : Optional.empty());
     }
 
     private Optional<ApiError> checkMember(StreamsHeartbeat heartbeat) {

@@ -46,7 +46,7 @@ public final class StreamsGroup implements SpecialGroup {
     private final GroupJournal journal;
     private final StreamsGroups broker;
     private final MemberTimers timers;
-    private final StreamsResponses responses;
+    private StreamsResponses responses;
     private final TaskOffsets offsets = new TaskOffsets();
     private StreamsState state = new StreamsState();
     private Timers.@Nullable Timer initialDelay;
@@ -94,11 +94,14 @@ public final class StreamsGroup implements SpecialGroup {
         } else if (heartbeat.leaves()) {
             leave(heartbeat);
         } else {
-            advance(heartbeat, new StreamsChange(groupId, state, context.rules(), first));
+            advance(heartbeat, first);
         }
     }
 
-    private void advance(StreamsHeartbeat heartbeat, StreamsChange change) {
+    /** The steps of a heartbeat stay in one method, because their order is Kafka's rule. */
+private void advance(StreamsHeartbeat heartbeat, List<CoordinatorRecord> first) {
+StreamsChange change = new StreamsChange(groupId, state, context.rules(), first);
+boolean isNewGroup = !state.hasTopology();
         String memberId = heartbeat.memberId();
         GroupConfig config = config();
         boolean haveMembersChanged = change.update(heartbeat);
@@ -123,8 +126,11 @@ public final class StreamsGroup implements SpecialGroup {
         StreamsGroupHeartbeatResponse response = responses
                 .respond(heartbeat, state, change.state(), config)
                 .status(responses.statuses(change.state().member(memberId), topology, delay, present, config));
-        if (write(change, answer(heartbeat, response, present))) {
-            layout = present;
+        if (isNewGroup && first.isEmpty()) { response.endpointInformationEpoch(0); }
+if (StreamsResponses.fails(response, present)) { heartbeat.refuse(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, null)); return; }
+if (write(change, answer(heartbeat, response, present))) {
+layout = present;
+if (isNewGroup) { forgetFirstHeartbeat(); }
             if (initialDelay == null && !firstDelay.isZero()) {
                 initialDelay = context.schedule(firstDelay, this::endInitialDelay);
             }
@@ -134,7 +140,10 @@ public final class StreamsGroup implements SpecialGroup {
         }
     }
 
-    /** Assigns the tasks if the group needs this. Returns the name of the config that delays the assignment, or null. */
+    /** Observed: of the first heartbeat of a group, broker 4.4 keeps only what it writes into the log. */
+private void forgetFirstHeartbeat() { layout = null; offsets.keep(Set.of()); responses = new StreamsResponses(context.rules(), broker.image()); }
+
+/** Assigns the tasks if the group needs this. Returns the name of the config that delays the assignment, or null. */
     private @Nullable String assignIfDue(StreamsChange change, Layout present, GroupConfig config) {
         if (change.state().epoch() > state.targetEpoch()) {
             // The time is negative if the coordinator before this one had a clock that is ahead.

@@ -79,16 +79,18 @@ final class StreamsResponses {
         Object endpoint = now.member(memberId).userEndpoint();
         Object formerEndpoint =
                 before.members().containsKey(formerId) ? before.member(formerId).userEndpoint() : null;
-        int nextEpoch = endpointEpoch
-                + (!Objects.equals(endpoint, formerEndpoint) || (haveTasksChanged && endpoint != null) ? 1 : 0);
-        // Observed: the first heartbeat of a group does not count.
-        endpointEpoch = before.hasTopology() ? nextEpoch : 0;
+        if (!Objects.equals(endpoint, formerEndpoint) || (haveTasksChanged && endpoint != null)) { endpointEpoch++; }
         return response.endpointInformationEpoch(endpointEpoch)
                 .partitionsByUserEndpoint(
-                        nextEpoch == heartbeat.body().endpointInformationEpoch() ? null : endpoints(now));
+                        endpointEpoch == heartbeat.body().endpointInformationEpoch() ? null : endpoints(now));
     }
 
-    private static List<TaskIds> listed(SortedSet<Task> tasks) {
+    /** Observed: broker 4.4 fails if it must list endpoints while source topics are missing or badly partitioned. */
+static boolean fails(StreamsGroupHeartbeatResponse response, Layout layout) {
+List<EndpointToPartitions> endpoints = response.partitionsByUserEndpoint();
+return endpoints != null && !endpoints.isEmpty() && !layout.isReady() && layout.missing().isEmpty(); }
+
+private static List<TaskIds> listed(SortedSet<Task> tasks) {
         return Task.list(
                 tasks, (id, partitions) -> new TaskIds().subtopologyId(id).partitions(partitions));
     }
