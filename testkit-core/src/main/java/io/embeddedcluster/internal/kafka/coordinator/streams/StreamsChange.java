@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.kafka.coordinator.streams;
 
 import io.embeddedcluster.internal.kafka.config.GroupConfig;
+import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRecord;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.StickyAssignor;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.Task;
@@ -96,12 +97,8 @@ final class StreamsChange {
         moved.forEach(this::write);
     }
 
-    /**
-     * Raises the group epoch if the members, the topics or the configs have changed.
-     *
-     * @param hash the hash of the topology's topics
-     */
-    void raiseEpoch(boolean haveMembersChanged, long hash, Layout layout, GroupConfig config) {
+    /** Raises the group epoch if the members, the topics or the configs have changed. */
+    void raiseEpoch(boolean haveMembersChanged, Layout layout, GroupConfig config) {
         List<LastAssignmentConfig> configs = new ArrayList<>();
         configs.add(new LastAssignmentConfig()
                 .key("num.standby.replicas")
@@ -113,7 +110,7 @@ final class StreamsChange {
         }
         StreamsGroupMetadataValue now = new StreamsGroupMetadataValue()
                 .epoch(state.epoch())
-                .metadataHash(hash)
+                .metadataHash(layout.hash())
                 .validatedTopologyEpoch(layout.isReady() ? state.topology().epoch() : NOT_VALIDATED)
                 .lastAssignmentConfigs(configs);
         if (haveMembersChanged || !now.equals(state.metadata())) {
@@ -151,7 +148,7 @@ final class StreamsChange {
      *
      * @param owned the tasks that the member says it runs; null if it does not say
      */
-    void reconcile(String memberId, @Nullable Tasks owned) {
+    void reconcile(String memberId, @Nullable Tasks owned, KafkaRelease release) {
         TaskProgress before = state.progress(memberId);
         if (before.hasReached(state.targetEpoch())) {
             return;
@@ -160,7 +157,8 @@ final class StreamsChange {
         Set<Task> active = state.held(member -> true).active();
         TaskProgress.Held held = new TaskProgress.Held(
                 task -> rules.isFree(active.contains(task)),
-                state.held(member -> member.processId().equals(processId)));
+                state.held(member -> member.processId().equals(processId)),
+                release.changesTaskRolesInPlace());
         TaskProgress now = before.afterHeartbeat(state.targetEpoch(), state.target(memberId), held, owned, rules);
         if (!now.equals(before)) {
             write(of.progress(memberId, now));

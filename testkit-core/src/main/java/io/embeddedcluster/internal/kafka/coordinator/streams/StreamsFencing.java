@@ -1,21 +1,20 @@
 package io.embeddedcluster.internal.kafka.coordinator.streams;
 
-import java.util.List;
-import java.util.function.Function;
-import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.Task;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.TaskProgress;
-import io.embeddedcluster.internal.kafka.coordinator.streams.task.Tasks;
 import io.embeddedcluster.internal.kafka.coordinator.streams.topology.Layout;
 import io.embeddedcluster.internal.kafka.coordinator.streams.topology.Topology;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTopologyValue;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +26,25 @@ record StreamsFencing(String groupId, StreamsState state) {
      * @param maxSize how many members the group can have
      */
     Optional<ApiError> check(StreamsHeartbeat heartbeat, int maxSize) {
-        if (heartbeat.joins()) { return checkJoin(heartbeat, maxSize).or(() -> checkTags(heartbeat)).or(() -> checkTopology(heartbeat)); }
-return heartbeat.leaves() ? checkMember(heartbeat) : checkMember(heartbeat).or(() -> checkEpoch(heartbeat)).or(() -> checkTags(heartbeat)); }
+        if (heartbeat.joins()) {
+            return checkJoin(heartbeat, maxSize).or(() -> checkTags(heartbeat)).or(() -> checkTopology(heartbeat));
+        }
+        return heartbeat.leaves()
+                ? checkMember(heartbeat)
+                : checkMember(heartbeat).or(() -> checkEpoch(heartbeat)).or(() -> checkTags(heartbeat));
+    }
 
-private static Optional<ApiError> checkTags(StreamsHeartbeat heartbeat) {
-List<StreamsGroupHeartbeatRequest.KeyValue> tags = heartbeat.body().clientTags();
-return tags == null ? Optional.empty() : checkDistinct(tags, StreamsGroupHeartbeatRequest.KeyValue::key); }
+    private static Optional<ApiError> checkTags(StreamsHeartbeat heartbeat) {
+        List<StreamsGroupHeartbeatRequest.KeyValue> tags = heartbeat.body().clientTags();
+        return tags == null ? Optional.empty() : checkDistinct(tags, StreamsGroupHeartbeatRequest.KeyValue::key);
+    }
 
-/** Observed: broker 4.4 fails if a key comes twice. */
-private static <T> Optional<ApiError> checkDistinct(List<T> all, Function<T, String> key) {
-return all.stream().map(key).distinct().count() < all.size() ? refuse(ErrorCode.UNKNOWN_SERVER_ERROR, null) : Optional.empty(); }
+    /** Observed: broker 4.4 fails if a key comes twice. */
+    private static <T> Optional<ApiError> checkDistinct(List<T> all, Function<T, String> key) {
+        return all.stream().map(key).distinct().count() < all.size()
+                ? refuse(ErrorCode.UNKNOWN_SERVER_ERROR, null)
+                : Optional.empty();
+    }
 
     private Optional<ApiError> checkJoin(StreamsHeartbeat heartbeat, int maxSize) {
         String instanceId = heartbeat.body().instanceId();
@@ -61,8 +69,13 @@ return all.stream().map(key).distinct().count() < all.size() ? refuse(ErrorCode.
         StreamsGroupTopologyValue sent =
                 Topology.stored(Objects.requireNonNull(heartbeat.body().topology()));
         Topology topology = Topology.of(sent);
-        boolean isUpdate = state.hasTopology() && topology.epoch() >= state.topology().epoch() && !topology.equals(state.topology());
-return checkDistinct(sent.subtopologies(), StreamsGroupTopologyValue.Subtopology::subtopologyId).or(() -> isUpdate ? refuse(ErrorCode.INVALID_REQUEST, "Topology updates are not supported yet.") : Optional.empty());
+        boolean isUpdate = state.hasTopology()
+                && topology.epoch() >= state.topology().epoch()
+                && !topology.equals(state.topology());
+        return checkDistinct(sent.subtopologies(), StreamsGroupTopologyValue.Subtopology::subtopologyId)
+                .or(() -> isUpdate
+                        ? refuse(ErrorCode.INVALID_REQUEST, "Topology updates are not supported yet.")
+                        : Optional.empty());
     }
 
     private Optional<ApiError> checkMember(StreamsHeartbeat heartbeat) {
@@ -91,12 +104,9 @@ return checkDistinct(sent.subtopologies(), StreamsGroupTopologyValue.Subtopology
     private Optional<ApiError> checkEpoch(StreamsHeartbeat heartbeat) {
         TaskProgress known = state.progress(heartbeat.memberId());
         int epoch = heartbeat.body().memberEpoch();
-        Tasks owned = heartbeat.owned();
-        boolean isAnswerLost = epoch < known.epoch()
-                && epoch == known.previousEpoch()
-                && owned != null
-                && owned.minus(known.assigned()).isEmpty()
-                && !heartbeat.ownsWarmupTasks();
+
+        boolean isAnswerLost =
+                epoch < known.epoch() && epoch == known.previousEpoch() && heartbeat.ownsOnly(known.assigned());
         return epoch == known.epoch() || isAnswerLost
                 ? Optional.empty()
                 : refuse(

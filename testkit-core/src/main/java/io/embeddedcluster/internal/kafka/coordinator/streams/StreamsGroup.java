@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.kafka.coordinator.group.GroupType;
 import io.embeddedcluster.internal.kafka.coordinator.group.MemberIdentity;
 import io.embeddedcluster.internal.kafka.coordinator.group.MemberTimers;
 import io.embeddedcluster.internal.kafka.coordinator.group.SpecialGroup;
+import io.embeddedcluster.internal.kafka.coordinator.streams.task.Task;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.TaskProgress;
 import io.embeddedcluster.internal.kafka.coordinator.streams.topology.Layout;
 import io.embeddedcluster.internal.kafka.coordinator.streams.topology.Topology;
@@ -23,10 +24,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +53,6 @@ public final class StreamsGroup implements SpecialGroup {
     private final TaskOffsets offsets = new TaskOffsets();
     private StreamsState state = new StreamsState();
     private Timers.@Nullable Timer initialDelay;
-
-    /** The layout at the last heartbeat, for the topics with the hash in the state. */
     private @Nullable Layout layout;
 
     StreamsGroup(String groupId, ShardContext context, GroupJournal journal, StreamsGroups broker) {
@@ -99,17 +100,19 @@ public final class StreamsGroup implements SpecialGroup {
     }
 
     /** The steps of a heartbeat stay in one method, because their order is Kafka's rule. */
-private void advance(StreamsHeartbeat heartbeat, List<CoordinatorRecord> first) {
-StreamsChange change = new StreamsChange(groupId, state, context.rules(), first);
-boolean isNewGroup = !state.hasTopology();
+    private void advance(StreamsHeartbeat heartbeat, List<CoordinatorRecord> first) {
+        StreamsChange change = new StreamsChange(groupId, state, context.rules(), first);
+        boolean isNewGroup = !state.hasTopology();
         String memberId = heartbeat.memberId();
         GroupConfig config = config();
         boolean haveMembersChanged = change.update(heartbeat);
         Topology topology = change.state().topology();
-        long hash = topology.hash(broker.image().get());
-        Layout present = layout != null && hash == state.metadata().metadataHash()
-                ? layout
-                : Layout.of(topology, broker.image().get());
+
+        Layout present =
+                layout != null && layout.hash() == topology.hash(broker.image().get())
+                        ? layout
+                        : Layout.of(topology, broker.image().get());
+        layout = present;
         Optional<ApiError> refusal = StreamsFencing.check(heartbeat, present);
         if (refusal.isPresent()) {
             heartbeat.refuse(refusal.get());
@@ -117,20 +120,26 @@ boolean isNewGroup = !state.hasTopology();
         }
         offsets.learn(heartbeat);
         responses.noteShutdown(heartbeat);
-        change.raiseEpoch(haveMembersChanged, hash, present, config);
+        change.raiseEpoch(haveMembersChanged, present, config);
         Duration firstDelay = hasMembers() ? Duration.ZERO : config.millis("streams.initial.rebalance.delay.ms");
         String delay = initialDelay != null || !firstDelay.isZero()
                 ? "initial rebalance delay"
                 : assignIfDue(change, present, config);
-        change.reconcile(memberId, heartbeat.owned());
+        change.reconcile(memberId, heartbeat.owned(), broker.config().release());
         StreamsGroupHeartbeatResponse response = responses
                 .respond(heartbeat, state, change.state(), config)
                 .status(responses.statuses(change.state().member(memberId), topology, delay, present, config));
-        if (isNewGroup && first.isEmpty()) { response.endpointInformationEpoch(0); }
-if (StreamsResponses.fails(response, present)) { heartbeat.refuse(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, null)); return; }
-if (write(change, answer(heartbeat, response, present))) {
-layout = present;
-if (isNewGroup) { forgetFirstHeartbeat(); }
+        if (isNewGroup && first.isEmpty()) {
+            response.endpointInformationEpoch(0);
+        }
+        if (StreamsResponses.fails(response, present)) {
+            heartbeat.refuse(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, null));
+            return;
+        }
+        if (write(change, answer(heartbeat, response, present))) {
+            if (isNewGroup) {
+                forgetFirstHeartbeat();
+            }
             if (initialDelay == null && !firstDelay.isZero()) {
                 initialDelay = context.schedule(firstDelay, this::endInitialDelay);
             }
@@ -141,9 +150,13 @@ if (isNewGroup) { forgetFirstHeartbeat(); }
     }
 
     /** Observed: of the first heartbeat of a group, broker 4.4 keeps only what it writes into the log. */
-private void forgetFirstHeartbeat() { layout = null; offsets.keep(Set.of()); responses = new StreamsResponses(context.rules(), broker.image()); }
+    private void forgetFirstHeartbeat() {
+        layout = null;
+        offsets.keep(Set.of());
+        responses = new StreamsResponses(context.rules(), broker.image());
+    }
 
-/** Assigns the tasks if the group needs this. Returns the name of the config that delays the assignment, or null. */
+    /** Assigns the tasks if the group needs this. Returns the name of the config that delays the assignment, or null. */
     private @Nullable String assignIfDue(StreamsChange change, Layout present, GroupConfig config) {
         if (change.state().epoch() > state.targetEpoch()) {
             // The time is negative if the coordinator before this one had a clock that is ahead.
@@ -318,11 +331,17 @@ private void forgetFirstHeartbeat() { layout = null; offsets.keep(Set.of()); res
                         member.clientHost(),
                         new byte[0],
                         new byte[0],
-                        state.topology()
-                                .partitions(
-                                        state.progress(memberId).assigned().active(),
-                                        broker.image().get()))));
+                        partitionsOf(memberId))));
         return new GroupDescription(groupId, type(), state.kafkaName(), state.epoch(), type().kafkaName(), "", members);
+    }
+
+    private List<TopicPartition> partitionsOf(String memberId) {
+        SortedSet<Task> active = state.progress(memberId).assigned().active();
+        return state.topology().partitions(active, broker.image().get(), Map::entry).stream()
+                .flatMap(topic ->
+                        topic.getValue().stream().map(partition -> new TopicPartition(topic.getKey(), partition)))
+                .sorted()
+                .toList();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupMemberMetadata
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -65,8 +66,19 @@ public record StreamsHeartbeat(
         return Task.read(requireNonNullElse(tasks, List.of()), TaskIds::subtopologyId, TaskIds::partitions);
     }
 
-    boolean ownsWarmupTasks() {
-        return !read(body.warmupTasks()).isEmpty();
+    /** Returns whether the member lists its tasks, and only these tasks. As in Kafka, even a subtopology without partitions counts. */
+    boolean ownsOnly(Tasks assigned) {
+        return isPartOf(body.activeTasks(), assigned.active())
+                && isPartOf(body.standbyTasks(), assigned.standby())
+                && isPartOf(body.warmupTasks(), Set.of());
+    }
+
+    private static boolean isPartOf(@Nullable List<TaskIds> listed, Set<Task> tasks) {
+        return listed != null
+                && tasks.containsAll(read(listed))
+                && listed.stream()
+                        .allMatch(each -> tasks.stream()
+                                .anyMatch(task -> task.subtopologyId().equals(each.subtopologyId())));
     }
 
     /** {@return the tasks that the member runs in any role, as it has listed them} */

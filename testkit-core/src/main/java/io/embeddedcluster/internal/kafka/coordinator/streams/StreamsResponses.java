@@ -8,7 +8,6 @@ import io.embeddedcluster.internal.kafka.coordinator.streams.topology.StreamsSta
 import io.embeddedcluster.internal.kafka.coordinator.streams.topology.StreamsStatus.Kind;
 import io.embeddedcluster.internal.kafka.coordinator.streams.topology.Topology;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
-import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.rules.StreamsRules;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatResponse;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatResponse.EndpointToPartitions;
@@ -17,11 +16,9 @@ import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRespo
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupMemberMetadataValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,18 +76,24 @@ final class StreamsResponses {
         Object endpoint = now.member(memberId).userEndpoint();
         Object formerEndpoint =
                 before.members().containsKey(formerId) ? before.member(formerId).userEndpoint() : null;
-        if (!Objects.equals(endpoint, formerEndpoint) || (haveTasksChanged && endpoint != null)) { endpointEpoch++; }
+        if (!Objects.equals(endpoint, formerEndpoint) || (haveTasksChanged && endpoint != null)) {
+            endpointEpoch++;
+        }
         return response.endpointInformationEpoch(endpointEpoch)
                 .partitionsByUserEndpoint(
                         endpointEpoch == heartbeat.body().endpointInformationEpoch() ? null : endpoints(now));
     }
 
     /** Observed: broker 4.4 fails if it must list endpoints while source topics are missing or badly partitioned. */
-static boolean fails(StreamsGroupHeartbeatResponse response, Layout layout) {
-List<EndpointToPartitions> endpoints = response.partitionsByUserEndpoint();
-return endpoints != null && !endpoints.isEmpty() && !layout.isReady() && layout.missing().isEmpty(); }
+    static boolean fails(StreamsGroupHeartbeatResponse response, Layout layout) {
+        List<EndpointToPartitions> endpoints = response.partitionsByUserEndpoint();
+        return endpoints != null
+                && !endpoints.isEmpty()
+                && !layout.isReady()
+                && layout.missing().isEmpty();
+    }
 
-private static List<TaskIds> listed(SortedSet<Task> tasks) {
+    private static List<TaskIds> listed(SortedSet<Task> tasks) {
         return Task.list(
                 tasks, (id, partitions) -> new TaskIds().subtopologyId(id).partitions(partitions));
     }
@@ -113,14 +116,12 @@ private static List<TaskIds> listed(SortedSet<Task> tasks) {
     }
 
     private List<StreamsGroupHeartbeatResponse.TopicPartition> partitions(Topology topology, SortedSet<Task> tasks) {
-        Map<String, StreamsGroupHeartbeatResponse.TopicPartition> byTopic = new TreeMap<>();
-        for (TopicPartition each : topology.partitions(tasks, image.get())) {
-            byTopic.computeIfAbsent(
-                            each.topic(), topic -> new StreamsGroupHeartbeatResponse.TopicPartition().topic(topic))
-                    .partitions()
-                    .add(each.partition());
-        }
-        return List.copyOf(byTopic.values());
+        return topology.partitions(
+                tasks,
+                image.get(),
+                (topic, partitions) -> new StreamsGroupHeartbeatResponse.TopicPartition()
+                        .topic(topic)
+                        .partitions(partitions));
     }
 
     /**

@@ -49,8 +49,9 @@ public record TaskProgress(
      *
      * @param isFree whether no member has a task as active task
      * @param inProcess the tasks of all members in the process of this member
+     * @param changesInPlace whether a task that the member has can change its role at once, as since Kafka 4.4
      */
-    public record Held(Predicate<Task> isFree, Tasks inProcess) {}
+    public record Held(Predicate<Task> isFree, Tasks inProcess, boolean changesInPlace) {}
 
     /** {@return whether the member has all its target tasks for this epoch} */
     public boolean hasReached(int targetEpoch) {
@@ -70,10 +71,12 @@ public record TaskProgress(
         }
         Tasks wanted = target.minus(assigned);
         Tasks free = free(wanted, held, rules);
-        // A task changes its role in place. A standby task stays until it becomes active, and an active task
+        // If roles change in place, a standby task stays until it becomes active, and an active task
         // becomes a standby task while the member revokes it.
         Tasks taken = assigned.minus(target)
-                .filter(task -> true, task -> !target.active().contains(task));
+                .filter(
+                        task -> true,
+                        task -> !(held.changesInPlace() && target.active().contains(task)));
         Tasks kept = assigned.minus(taken)
                 .plus(free.filter(task -> false, task -> assigned.active().contains(task)));
         if (!taken.isEmpty() && !hasRevoked.test(taken)) {
@@ -84,7 +87,7 @@ public record TaskProgress(
     }
 
     private Tasks free(Tasks wanted, Held held, StreamsRules rules) {
-        Tasks ofOthers = held.inProcess().minus(assigned);
+        Tasks ofOthers = held.changesInPlace() ? held.inProcess().minus(assigned) : held.inProcess();
         return wanted.filter(
                 task -> held.isFree().test(task)
                         && rules.isFreeInProcess(ofOthers.standby().contains(task)),

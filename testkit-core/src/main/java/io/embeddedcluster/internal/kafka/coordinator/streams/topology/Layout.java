@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tasks and internal topics of a topology, for the present topics of the cluster.
  *
+ * @param hash the {@linkplain Topology#hash hash} of these topics
  * @param tasks all tasks as active tasks, and those with state also as standby tasks; none if there is an obstacle
  * @param partitionCounts the number of partitions of each internal topic
  * @param missing the internal topics that the coordinator must create
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param error NONE, or why the topology can never run
  */
 public record Layout(
+        long hash,
         Tasks tasks,
         SortedMap<String, Integer> partitionCounts,
         List<TopicInfo> missing,

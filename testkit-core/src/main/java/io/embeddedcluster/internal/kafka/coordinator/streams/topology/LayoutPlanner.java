@@ -46,28 +46,33 @@ final class LayoutPlanner {
     }
 
     Layout plan() {
+        long hash = topology.hash(image);
         try {
+            List<List<String>> joins = parts.stream()
+                    .flatMap(part -> part.copartitionGroups().stream().map(group -> topicsOf(group, part)))
+                    .toList();
             requireSources();
             decideRepartitionTopics();
-            parts.forEach(part -> part.copartitionGroups().forEach(group -> copartition(topicsOf(group, part))));
+            joins.forEach(this::copartition);
             for (Subtopology part : parts) {
                 int taskCount = taskCount(part);
                 part.stateChangelogTopics().forEach(topic -> decided.put(topic.name(), taskCount));
             }
             List<TopicInfo> missing = missingInternalTopics();
             if (missing.isEmpty()) {
-                return new Layout(tasks(), decided, missing, null, ApiError.NONE);
+                return new Layout(hash, tasks(), decided, missing, null, ApiError.NONE);
             }
             String detail = "Internal topics are missing: "
                     + firstOf(Topology.names(missing).toList());
             return new Layout(
+                    hash,
                     Tasks.NONE,
                     decided,
                     missing,
                     new StreamsStatus(Kind.MISSING_INTERNAL_TOPICS, detail),
                     ApiError.NONE);
         } catch (Stop stop) {
-            return new Layout(Tasks.NONE, new TreeMap<>(), List.of(), stop.obstacle, stop.error);
+            return new Layout(hash, Tasks.NONE, new TreeMap<>(), List.of(), stop.obstacle, stop.error);
         }
     }
 

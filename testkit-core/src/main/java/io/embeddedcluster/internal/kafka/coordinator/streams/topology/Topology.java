@@ -3,19 +3,21 @@ package io.embeddedcluster.internal.kafka.coordinator.streams.topology;
 import io.embeddedcluster.internal.kafka.coordinator.streams.task.Task;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
-import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.wire.WireWriter;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTopologyValue;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTopologyValue.Subtopology;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTopologyValue.TopicInfo;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -74,16 +76,24 @@ public record Topology(int epoch, SortedMap<String, Subtopology> subtopologies) 
         return topics.stream().map(TopicInfo::name);
     }
 
-    /** Returns the existing partitions that these tasks read. */
-    public List<TopicPartition> partitions(SortedSet<Task> tasks, MetadataImage image) {
-        return tasks.stream()
-                .flatMap(task -> sources(task.subtopologyId()).stream()
-                        .filter(name -> image.topic(name)
-                                .flatMap(topic -> topic.partition(task.partition()))
-                                .isPresent())
-                        .map(name -> new TopicPartition(name, task.partition())))
-                .sorted()
-                .toList();
+    /** Lists the existing partitions that these tasks read, with one element for each topic of each subtopology. */
+    public <T> List<T> partitions(
+            SortedSet<Task> tasks, MetadataImage image, BiFunction<String, List<Integer>, T> element) {
+        List<T> listed = new ArrayList<>();
+        for (Map.Entry<String, List<Integer>> ofPart : Task.list(tasks, Map::entry)) {
+            for (String topic : sources(ofPart.getKey())) {
+                int count = image.topic(topic)
+                        .map(found -> found.partitions().size())
+                        .orElse(0);
+                List<Integer> existing = ofPart.getValue().stream()
+                        .filter(partition -> partition < count)
+                        .toList();
+                if (!existing.isEmpty()) {
+                    listed.add(element.apply(topic, existing));
+                }
+            }
+        }
+        return listed;
     }
 
     /** Returns a hash that changes if a topic of this topology is created, deleted, or gets more partitions. */
