@@ -222,8 +222,8 @@ final class HostedShard<S extends CoordinatorShard> implements ShardContext {
         long replacedEnd = endOffset;
         if (appendState.getAsBoolean()) {
             whenCommitted(error -> {
-                if (error == ErrorCode.NONE && isActive()) {
-                    replicas.deleter().deleteForBroker(partition, replacedEnd);
+                if (error == ErrorCode.NONE) {
+                    schedule(Duration.ZERO, () -> replicas.deleter().deleteForBroker(partition, replacedEnd));
                 }
             });
         }

@@ -106,7 +106,10 @@ final class SharingConsumer implements GroupMember, GroupMembership.Worker {
                 connection = new SimulatedConnection(client.host(), nodeId, () -> connection = null);
                 epoch = 0;
             }
-            if (epoch == 0) { decided.clear(); fetched.clear(); }
+            if (epoch == 0) {
+                decided.clear();
+                fetched.clear();
+            }
             Map<Partition, SortedMap<Long, Byte>> sent = new TreeMap<>(decided);
             decided.clear();
             sent.forEach((partition, types) ->
@@ -146,7 +149,8 @@ final class SharingConsumer implements GroupMember, GroupMembership.Worker {
                         .batchSize(4)
                         .shareAcquireMode((byte) random.nextInt(2));
             }
-            fetched.addAll(led); fetched.addAll(sent.keySet());
+            fetched.addAll(led);
+            fetched.addAll(sent.keySet());
             for (Partition partition : fetched) {
                 FetchPartition named = new FetchPartition().partitionIndex(partition.number());
                 sent.getOrDefault(partition, new TreeMap<>())
