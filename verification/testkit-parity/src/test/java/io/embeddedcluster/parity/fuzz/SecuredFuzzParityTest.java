@@ -1,5 +1,6 @@
 package io.embeddedcluster.parity.fuzz;
 
+import java.util.function.LongFunction;
 import static io.embeddedcluster.SecurityProtocol.SASL_PLAINTEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -75,6 +76,14 @@ class SecuredFuzzParityTest {
     }
 
     @Test
+    void randomShareRequestsOfAUserAreAnsweredAlike() throws Exception {
+        tell(11, 14, seed -> seed % 2 == 0 ? FuzzedApis.ofShareGroups() : FuzzedApis.ofShareDelivery());
+
+        findings.areNone();
+        assertThat(realErrors).contains(Errors.NONE, Errors.TOPIC_AUTHORIZATION_FAILED, Errors.GROUP_AUTHORIZATION_FAILED);
+    }
+
+    @Test
     @Tag("soak")
     void manyRandomRequestsOfAUserAreAnsweredAlike() throws Exception {
         String[] seeds = System.getProperty("kafka.fuzz.seeds", "1000-1199").split("-", -1);
@@ -86,13 +95,17 @@ class SecuredFuzzParityTest {
 
     /** The stories with an even seed ask the coordinators. */
     private void tell(long firstSeed, long lastSeed) throws IOException {
+        tell(firstSeed, lastSeed, seed -> seed % 2 == 0 ? FuzzedApis.ofCoordinators() : otherApis());
+    }
+
+    private void tell(long firstSeed, long lastSeed, LongFunction<List<FuzzedApi>> apis) throws IOException {
         String ourListener = brokers.cluster().listener(SASL_PLAINTEXT).bootstrapServers();
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
             try (FuzzedServer ours = brokers.ours();
                     FuzzedServer real = brokers.real();
                     FuzzedServer userOnOurs = ours.withLoginAt(ourListener);
                     FuzzedServer userOnReal = real.withLoginAt(brokers.realExtraListener())) {
-                new Story(seed, seed % 2 == 0 ? FuzzedApis.ofCoordinators() : otherApis(), ours, real)
+                new Story(seed, apis.apply(seed), ours, real)
                         .sentByUser(userOnOurs, userOnReal)
                         .tell(REQUESTS, this::compare);
             } catch (AssertionError end) {
