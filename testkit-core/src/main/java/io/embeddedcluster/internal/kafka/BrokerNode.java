@@ -170,7 +170,8 @@ public final class BrokerNode {
                 new LeaderRequests(host, watcher::image, new Peers(host, "broker-" + nodeId + "-shares", shareTimeout));
 
         ShareStateClient shareStates = new ShareStateClient(watcher::image, leaders, topicCreator::create);
-        ShareGroups shareGroups = new ShareGroups(spec.config(), watcher::image, shareStates);
+        ShareGroups shareGroups =
+                new ShareGroups(spec.config(), watcher::image, shareStates::initialize, shareStates::delete);
         CoordinatorRuntime<ShareStateShard> shareCoordinator = new CoordinatorRuntime<>(
                 TopicName.SHARE_GROUP_STATE,
                 host,
@@ -267,7 +268,7 @@ public final class BrokerNode {
                         replicas.appender(),
                         topicCreator::create,
                         delayed),
-                new ShareGroupHandlers(groups, shareGroups, leaders),
+                new ShareGroupHandlers(groups, shareGroups, shareStates, leaders),
                 new StreamsHandlers(groups, streams, topicCreator),
                 new TransactionHandlers(
                         host.clock(),

@@ -1,6 +1,5 @@
 package io.embeddedcluster.parity.fuzz;
 
-import java.util.function.LongFunction;
 import static io.embeddedcluster.SecurityProtocol.SASL_PLAINTEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -80,7 +80,8 @@ class SecuredFuzzParityTest {
         tell(11, 14, seed -> seed % 2 == 0 ? FuzzedApis.ofShareGroups() : FuzzedApis.ofShareDelivery());
 
         findings.areNone();
-        assertThat(realErrors).contains(Errors.NONE, Errors.TOPIC_AUTHORIZATION_FAILED, Errors.GROUP_AUTHORIZATION_FAILED);
+        assertThat(realErrors)
+                .contains(Errors.NONE, Errors.TOPIC_AUTHORIZATION_FAILED, Errors.GROUP_AUTHORIZATION_FAILED);
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class DescribeShareGroupOffsetsHandler
     }
 
     private void describe(SharePartitionKey key, Consumer<DescribeShareGroupOffsetsResponsePartition> done) {
-        broker.groups().states().summarize(key, (error, summary) -> {
+        broker.states().summarize(key, (error, summary) -> {
             // observed: an error of the share coordinator looks like a partition without a state
             ShareState state = error.error() == ErrorCode.NONE ? summary : NO_STATE;
             DescribeShareGroupOffsetsResponsePartition read = result(key.partition(), ErrorCode.NONE)

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.kafka.coordinator.CoordinatorRuntime;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.coordinator.group.share.ShareGroup;
 import io.embeddedcluster.internal.kafka.coordinator.group.share.ShareGroups;
+import io.embeddedcluster.internal.kafka.coordinator.sharestate.ShareStateClient;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -21,9 +22,11 @@ import java.util.function.Consumer;
  *
  * @param coordinator the coordinator of groups on this broker
  * @param groups finds share groups in its shards
+ * @param states reaches the share coordinators
  * @param leaders reaches the leaders of partitions
  */
-public record ShareGroupHandlers(CoordinatorRuntime<GroupShard> coordinator, ShareGroups groups, LeaderRequests leaders)
+public record ShareGroupHandlers(
+        CoordinatorRuntime<GroupShard> coordinator, ShareGroups groups, ShareStateClient states, LeaderRequests leaders)
         implements HandlerGroup {
 
     @Override

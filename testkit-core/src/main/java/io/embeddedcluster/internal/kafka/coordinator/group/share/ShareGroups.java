@@ -8,12 +8,13 @@ import io.embeddedcluster.internal.kafka.coordinator.group.GroupJournal;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupKind;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupType;
-import io.embeddedcluster.internal.kafka.coordinator.sharestate.ShareStateClient;
+import io.embeddedcluster.internal.kafka.coordinator.sharestate.SharePartitionKey;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.wire.message.ShareGroupMetadataKey;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -22,10 +23,21 @@ import java.util.function.Supplier;
  *
  * @param config the broker's configs
  * @param image returns the newest metadata image
- * @param states reaches the share coordinators
+ * @param initializer asks a share coordinator for a new state
+ * @param deleter asks a share coordinator to delete a state
  */
-public record ShareGroups(BrokerConfig config, Supplier<MetadataImage> image, ShareStateClient states)
+public record ShareGroups(
+        BrokerConfig config,
+        Supplier<MetadataImage> image,
+        Initializer initializer,
+        BiConsumer<SharePartitionKey, Consumer<ApiError>> deleter)
         implements GroupKind<ShareGroup> {
+
+    /** Creates the state of a share-partition, or replaces it. */
+    @FunctionalInterface
+    public interface Initializer {
+        void initialize(SharePartitionKey key, int stateEpoch, long startOffset, Consumer<ApiError> answer);
+    }
 
     /** {@return NONE, or UNSUPPORTED_VERSION if the cluster does not have the feature} */
     public ErrorCode checkFeature() {

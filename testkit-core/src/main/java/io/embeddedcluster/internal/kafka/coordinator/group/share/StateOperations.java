@@ -92,7 +92,7 @@ public final class StateOperations {
         run(
                 change.partitions(known -> known.withInitializing(partitions)),
                 startOffsets.keySet(),
-                (key, answer) -> broker.states()
+                (key, answer) -> broker.initializer()
                         .initialize(key, stateEpoch, Objects.requireNonNull(startOffsets.get(key)), answer),
                 (known, errors) ->
                         firstError(errors.values()) == ErrorCode.NONE ? known.withInitialized(partitions) : known,
@@ -114,7 +114,7 @@ public final class StateOperations {
                     keys(ShareGroupChange.partitionsOf(topics.stream()
                             .flatMap(topicId -> image.topic(topicId).stream())
                             .toList())),
-                    broker.states()::delete,
+                    broker.deleter(),
                     (known, errors) -> {
                         Map<Uuid, ErrorCode> byTopic = byTopic(errors);
                         return known.without(topicId -> byTopic.get(topicId) == ErrorCode.NONE);
