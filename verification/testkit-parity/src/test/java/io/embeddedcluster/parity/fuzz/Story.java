@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
@@ -49,6 +50,9 @@ final class Story {
     void tell(int requests, Consumer<Exchange> compared) throws IOException {
         begin();
         try {
+            if (apis.stream().anyMatch(api -> api.key() == ApiKeys.SHARE_FETCH)) {
+                loadSharePartition(script(compared));
+            }
             for (int number = 1; number <= requests; number++) {
                 Set<String> before = Set.copyOf(world.topics().keySet());
                 if (user != null) {
@@ -86,16 +90,27 @@ final class Story {
     void follow(ThrowingConsumer<ShareScript> script, Consumer<Exchange> compared) throws Throwable {
         begin();
         try {
-            script.accept(new ShareScript(world, settling, (number, api, broker, request) -> {
-                Exchange exchange = exchange(
-                        number, api, new Scene(dice, world, broker, api.key().latestVersion(false), request));
-                compared.accept(exchange);
-                settling.awaitSharePartitions(exchange);
-                return exchange;
-            }));
+            script.accept(script(compared));
         } finally {
             cleanUp();
         }
+    }
+
+    private ShareScript script(Consumer<Exchange> compared) {
+        return new ShareScript(world, settling, (number, api, broker, request) -> {
+            Scene scene = new Scene(dice, world, broker, api.key().latestVersion(false), request);
+            Exchange exchange = exchange(number, api, scene, ours, real);
+            compared.accept(exchange);
+            settling.awaitSharePartitions(exchange);
+            return exchange;
+        });
+    }
+
+    /** Kafka's leader reads the state of a share-partition in the background, and that can take longer than a random fetch waits. */
+    private void loadSharePartition(ShareScript script) throws IOException {
+        script.fill(1);
+        script.fetch("first", 0).contains(ShareScript.acquired(0, 0, 1));
+        script.acknowledge("first", -1, ShareScript.batch(0, 0, ShareScript.ACCEPT));
     }
 
     private void begin() throws IOException {
@@ -137,11 +152,15 @@ final class Story {
     }
 
     private Exchange exchange(int number, FuzzedApi api, Scene scene) throws IOException {
+        return exchange(number, api, scene, user == null ? ours : user.onOurs(), user == null ? real : user.onReal());
+    }
+
+    private Exchange exchange(int number, FuzzedApi api, Scene scene, FuzzedServer ourSide, FuzzedServer realSide)
+            throws IOException {
         int broker = scene.broker();
         short version = scene.version();
         Map<String, Object> request = scene.request();
-        FuzzedServer ourSide = user == null ? ours : user.onOurs();
-        FuzzedServer realSide = user == null ? real : user.onReal();
+
         ourSide.send(broker, api, version, request);
         realSide.send(broker, api, version, request);
         Map<String, Object> ourAnswer = ourSide.receive(broker, api, version, request);
