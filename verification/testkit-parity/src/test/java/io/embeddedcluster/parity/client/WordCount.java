@@ -53,7 +53,7 @@ final class WordCount implements AutoCloseable {
     }
 
     /** Starts one more instance, with these configs beside the common configs. */
-    KafkaStreams start(Map<String, ?> configs) {
+    KafkaStreams start(Map<?, ?> configs) {
         Properties properties = new Properties();
         properties.put("application.id", GROUP);
         properties.put("bootstrap.servers", cluster.bootstrapServers());
