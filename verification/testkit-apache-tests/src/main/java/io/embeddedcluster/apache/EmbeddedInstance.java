@@ -19,6 +19,7 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.test.ClusterInstance;
 import org.apache.kafka.common.test.api.ClusterConfig;
 import org.apache.kafka.common.test.api.Type;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.fault.FaultHandlerException;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ public final class EmbeddedInstance implements ClusterInstance {
 
     /** Why a test does not run once more. */
     public static final String REPEATED = "differs from another run only in the place of KRaft controllers";
+
+    /** The default of the clients is one second, to which they add up to a fifth. */
+    private static final long LONGEST_RECONNECT_BACKOFF_MILLIS = 1_300;
 
     private final ClusterConfig config;
     private final Logins logins;
@@ -85,9 +89,16 @@ public final class EmbeddedInstance implements ClusterInstance {
         cluster.broker(id).shutdown();
     }
 
+    /**
+     * A real broker starts so slowly that its clients have connected again, and the tests of share consumers rely on this.
+     * An embedded broker is back while a client without another broker still waits for its next try.
+     */
     @Override
     public void startBroker(int id) {
         cluster.broker(id).start();
+        if (config.numBrokers() == 1) {
+            Utils.sleep(LONGEST_RECONNECT_BACKOFF_MILLIS);
+        }
     }
 
     @Override
