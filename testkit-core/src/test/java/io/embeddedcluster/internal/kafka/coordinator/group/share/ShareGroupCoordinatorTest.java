@@ -1,5 +1,10 @@
 package io.embeddedcluster.internal.kafka.coordinator.group.share;
 
+import io.embeddedcluster.internal.kafka.coordinator.group.CommittedOffset;
+import io.embeddedcluster.internal.kafka.coordinator.group.MemberIdentity;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import java.util.TreeMap;
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
@@ -157,6 +162,18 @@ class ShareGroupCoordinatorTest {
 
         assertThat(heartbeat("a", 0).error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         assertThat(shard.describeAll()).isEmpty();
+    }
+
+    @Test
+    void aProducerCannotCommitOffsetsForAShareGroup() {
+        heartbeat("a", 0);
+        TopicPartition jobs = new TopicPartition("jobs", 0);
+        CommittedOffset offset = new CommittedOffset(7, -1, "", 0, new Uuid(1, 1));
+        Map<TopicPartition, ErrorCode> errors = new TreeMap<>();
+
+        shard.offsets().commitInTransaction(GROUP, new MemberIdentity("", null), -1, 1, (short) 0, new TreeMap<>(Map.of(jobs, offset)), errors::putAll);
+
+        assertThat(errors).containsExactly(Map.entry(jobs, ErrorCode.GROUP_ID_NOT_FOUND));
     }
 
     private GroupShard load() {
