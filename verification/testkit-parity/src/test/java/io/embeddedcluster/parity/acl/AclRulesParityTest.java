@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -283,6 +284,13 @@ class AclRulesParityTest {
             assertThat(compare(ADMIN, ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, describe))
                     .contains("iterations=");
         }
+    }
+
+    /** Uses the brokers of this class too. */
+    @ParameterizedTest
+    @MethodSource("io.embeddedcluster.parity.acl.StreamsStory#all")
+    void streamsGroupsAnswerAlike(StreamsStory story) throws Exception {
+        story.compare(ours, real);
     }
 
     /** Uses the brokers of this class, because a real broker starts slowly. */

@@ -98,6 +98,7 @@ final class GuardedServer implements AutoCloseable {
         configs.put("group.consumer.assignment.interval.ms", "0");
         configs.put("group.consumer.heartbeat.interval.ms", "200");
         configs.put("group.consumer.min.heartbeat.interval.ms", "200");
+        configs.put("group.streams.initial.rebalance.delay.ms", "0");
         configs.put(
                 "listener.name.plaintext.plain.sasl.jaas.config",
                 users.stream()

@@ -47,7 +47,7 @@ final class RequestText {
         return switch (plain.getSimpleName()) {
             case "boolean" -> json.getAsBoolean();
             case "byte", "Byte" -> json.getAsByte();
-            case "short" -> json.getAsShort();
+            case "short", "Short" -> json.getAsShort();
             case "int", "Integer" -> json.getAsInt();
             case "long" -> json.getAsLong();
             case "double" -> json.getAsDouble();

@@ -88,6 +88,7 @@ final class ComparedBrokers implements AutoCloseable {
         settings.put("group.streams.heartbeat.interval.ms", "5000");
         settings.put("group.streams.assignment.interval.ms", "0");
         settings.put("group.streams.initial.rebalance.delay.ms", "0");
+        settings.put("group.streams.max.size", "1");
         // Offsets are deleted soon after they expire.
         settings.put("offsets.retention.check.interval.ms", "10");
         return settings;

@@ -33,6 +33,7 @@ final class GroupApis {
             ApiKeys.SYNC_GROUP,
             ApiKeys.LEAVE_GROUP,
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+            ApiKeys.STREAMS_GROUP_HEARTBEAT,
             ApiKeys.OFFSET_COMMIT,
             ApiKeys.OFFSET_DELETE,
             ApiKeys.TXN_OFFSET_COMMIT,
@@ -237,7 +238,7 @@ final class GroupApis {
         ListGroups() {
             super(ApiKeys.LIST_GROUPS);
             field("states_filter.each", Draw.oneOf("Stable", "stable", "Empty", "Dead", "Lost", ""));
-            field("types_filter.each", Draw.oneOf("classic", "Classic", "consumer", "share", "other"));
+            field("types_filter.each", Draw.oneOf("classic", "Classic", "consumer", "share", "streams", "other"));
             unordered("groups");
         }
 

@@ -100,6 +100,13 @@ class KafkaFuzzParityTest {
     }
 
     @Test
+    void randomRequestsAboutStreamsGroupsAreAnsweredAlike() throws Exception {
+        String[] seeds = System.getProperty("kafka.fuzz.seeds", "21-26").split("-", -1);
+        tell(Long.parseLong(seeds[0]), Long.parseLong(seeds[1]), StreamsApis.all())
+                .areNone();
+    }
+
+    @Test
     @Tag("soak")
     void manyRandomRequestsToCoordinatorsAreAnsweredAlike() throws Exception {
         String[] seeds = System.getProperty("kafka.fuzz.seeds", "1000-1099").split("-", -1);

@@ -108,7 +108,7 @@ final class Messages {
             return switch (type.toString()) {
                 case "INT8" -> number.byteValue();
                 case "INT16" -> number.shortValue();
-                case "INT32" -> number.intValue();
+                case "INT32", "UINT16" -> number.intValue();
                 case "FLOAT64" -> number.doubleValue();
                 default -> number.longValue();
             };
@@ -137,8 +137,8 @@ final class Messages {
         return tree;
     }
 
-    private static String nameOf(Struct struct) {
-        return struct.hasField("name") ? String.valueOf(struct.get("name")) : "";
+    private static String nameOf(Object element) {
+        return element instanceof Struct struct && struct.hasField("name") ? String.valueOf(struct.get("name")) : "";
     }
 
     private static Object tree(String name, Object value, FuzzedApi api, Aliases aliases) {
@@ -149,7 +149,7 @@ final class Messages {
             List<Object> list = new ArrayList<>();
             if (api.isUnordered(name)) {
                 // Sorts by name first, so that new ids of both servers have the same order.
-                Arrays.sort(array, Comparator.comparing(each -> nameOf((Struct) each)));
+                Arrays.sort(array, Comparator.comparing(Messages::nameOf));
             }
             for (Object each : array) {
                 list.add(tree(name, each, api, aliases));

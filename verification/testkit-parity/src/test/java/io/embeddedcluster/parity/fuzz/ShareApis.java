@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -29,7 +30,7 @@ final class ShareApis {
     static FuzzedApi describe() {
         return new FuzzedApi(ApiKeys.SHARE_GROUP_DESCRIBE)
                 .field("group_ids.each", GroupApis::group)
-                .unordered("groups", "topic_partitions");
+                .unordered("groups", "topic_partitions", "subscribed_topic_names");
     }
 
     /** Leaves out partitions after the last one, because Kafka asks the share coordinator about them again and again for half a minute. */
@@ -43,13 +44,22 @@ final class ShareApis {
                 .unordered("topics", "partitions");
     }
 
-    /** Leaves out negative partitions, because Kafka then cannot initialize the other partitions of the request for 30 seconds. */
+    /**
+     * Leaves out negative partitions, because Kafka then cannot initialize the other partitions of the request for 30 seconds. The first
+     * partition of each topic exists, because Kafka otherwise fails at the next deletion of the group: see docs/divergence.md.
+     */
     static FuzzedApi alterOffsets(Draw group, Draw topic) {
+        AtomicBoolean isFirst = new AtomicBoolean();
         return new FuzzedApi(ApiKeys.ALTER_SHARE_GROUP_OFFSETS)
                 .field("group_id", group)
                 .field("topics.topic_name", topic)
-                .field("topics.partitions", GroupApis.SOME)
-                .field("topics.partitions.partition_index", Draw.mostly(0, 1, 7))
+                .field("topics.partitions", scene -> {
+                    isFirst.set(true);
+                    return GroupApis.SOME.draw(scene);
+                })
+                .field(
+                        "topics.partitions.partition_index",
+                        scene -> isFirst.getAndSet(false) ? 0 : Draw.oneOf(1, 7).draw(scene))
                 .field("topics.partitions.start_offset", Draw.oneOf(0L, 0L, 3L, -1L))
                 .unordered("responses", "partitions");
     }

@@ -1,28 +1,28 @@
 package io.embeddedcluster.internal.kafka.coordinator.group.share;
 
-import io.embeddedcluster.internal.kafka.coordinator.group.CommittedOffset;
-import io.embeddedcluster.internal.kafka.coordinator.group.MemberIdentity;
-import io.embeddedcluster.internal.kafka.model.TopicPartition;
-import java.util.TreeMap;
-import io.embeddedcluster.internal.kafka.model.Uuid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.coordinator.fixture.FakeShardContext;
 import io.embeddedcluster.internal.kafka.coordinator.fixture.Images;
+import io.embeddedcluster.internal.kafka.coordinator.group.CommittedOffset;
 import io.embeddedcluster.internal.kafka.coordinator.group.ConsumerHeartbeat;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupSettings;
 import io.embeddedcluster.internal.kafka.coordinator.group.GroupShard;
 import io.embeddedcluster.internal.kafka.coordinator.group.HeartbeatAnswer;
+import io.embeddedcluster.internal.kafka.coordinator.group.MemberIdentity;
 import io.embeddedcluster.internal.kafka.coordinator.group.assignor.Assignment;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -171,7 +171,15 @@ class ShareGroupCoordinatorTest {
         CommittedOffset offset = new CommittedOffset(7, -1, "", 0, new Uuid(1, 1));
         Map<TopicPartition, ErrorCode> errors = new TreeMap<>();
 
-        shard.offsets().commitInTransaction(GROUP, new MemberIdentity("", null), -1, 1, (short) 0, new TreeMap<>(Map.of(jobs, offset)), errors::putAll);
+        shard.offsets()
+                .commitInTransaction(
+                        GROUP,
+                        new MemberIdentity("", null),
+                        -1,
+                        1,
+                        (short) 0,
+                        new TreeMap<>(Map.of(jobs, offset)),
+                        errors::putAll);
 
         assertThat(errors).containsExactly(Map.entry(jobs, ErrorCode.GROUP_ID_NOT_FOUND));
     }
