@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -65,7 +66,12 @@ final class GroupViews {
 
     ShareGroupView oneShared(String groupId) {
         engine.requireOpen(KafkaCapability.GROUPS, "share group " + groupId);
-        return findShared(groupId).orElseThrow(() -> cluster.failure(absence(groupId, true)));
+        return Polling.ask("the brokers describe share group " + groupId, engine.waitLimit(), () -> findShared(groupId), view -> view.isPresent() || !isShared(groupId))
+.orElseThrow(() -> cluster.failure(absence(groupId, true))); }
+
+/** A real broker can list a group, and still be late with its start offsets. */
+private boolean isShared(String groupId) {
+return engine.groups().groups().stream().anyMatch(group -> group.isShareGroup() && group.groupId().equals(groupId));
     }
 
     Optional<ShareGroupView> findShared(String groupId) {

@@ -39,8 +39,7 @@ class ShareListenerTest {
     static class Warehouse {
         private final List<String> shipped = new CopyOnWriteArrayList<>();
 
-        @Bean
-        Object shareConsumers() throws ReflectiveOperationException {
+        @Bean static Object shareConsumers() throws ReflectiveOperationException {
             return Class.forName(PACKAGE + "core.DefaultShareConsumerFactory")
                     .getConstructor(Map.class)
                     .newInstance(Map.of(
@@ -49,8 +48,7 @@ class ShareListenerTest {
                             "value.deserializer", StringDeserializer.class));
         }
 
-        @Bean
-        Object shareListeners(@Qualifier("shareConsumers") Object consumers) throws ReflectiveOperationException {
+        @Bean static Object shareListeners(@Qualifier("shareConsumers") Object consumers) throws ReflectiveOperationException {
             return Class.forName(PACKAGE + "config.ShareKafkaListenerContainerFactory")
                     .getConstructors()[0]
                     .newInstance(consumers);
