@@ -100,13 +100,14 @@ class ShareCheckTest {
     }
 
     @Test
-    void rejectedRecordIsNotGivenUpByTheGroup() {
+    void rejectedRecordIsOnlyAHint() {
         past.acquire("x", 0, 1, 1)
                 .acquire("y", 1, 1, 2)
                 .acknowledge(past.ok("y"), 1, 1, REJECT)
                 .shared(2);
 
-        assertThat(findings()).noneMatch(line -> line.contains("archived-record"));
+        assertThat(findings()).noneMatch(line -> line.contains("archived-record") || line.contains("rejected-records"));
+assertThat(Past.lines(past.hints())).containsExactly("ALLOWED rejected-records: consumer y rejected offset 1 of orders-0 at 10 ms, and share group shipping never gets a rejected record again");
     }
 
     @Test
