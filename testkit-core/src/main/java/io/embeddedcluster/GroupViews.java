@@ -66,12 +66,18 @@ final class GroupViews {
 
     ShareGroupView oneShared(String groupId) {
         engine.requireOpen(KafkaCapability.GROUPS, "share group " + groupId);
-        return Polling.ask("the brokers describe share group " + groupId, engine.waitLimit(), () -> findShared(groupId), view -> view.isPresent() || !isShared(groupId))
-.orElseThrow(() -> cluster.failure(absence(groupId, true))); }
+        return Polling.ask(
+                        "the brokers describe share group " + groupId,
+                        engine.waitLimit(),
+                        () -> findShared(groupId),
+                        view -> view.isPresent() || !isShared(groupId))
+                .orElseThrow(() -> cluster.failure(absence(groupId, true)));
+    }
 
-/** A real broker can list a group, and still be late with its start offsets. */
-private boolean isShared(String groupId) {
-return engine.groups().groups().stream().anyMatch(group -> group.isShareGroup() && group.groupId().equals(groupId));
+    /** A real broker can list a group, and still be late with its start offsets. */
+    private boolean isShared(String groupId) {
+        return engine.groups().groups().stream()
+                .anyMatch(group -> group.isShareGroup() && group.groupId().equals(groupId));
     }
 
     Optional<ShareGroupView> findShared(String groupId) {

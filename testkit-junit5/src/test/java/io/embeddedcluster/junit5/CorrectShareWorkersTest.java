@@ -25,7 +25,11 @@ import org.junit.jupiter.api.Tag;
 
 /** No check may blame correct share consumers or our brokers, whatever the faults are. */
 @Tag("soak")
-@EmbeddedCluster(brokers = 3, quorum = 3, scope = ClusterScope.METHOD, brokerConfig = "group.share.delivery.count.limit=10",
+@EmbeddedCluster(
+        brokers = 3,
+        quorum = 3,
+        scope = ClusterScope.METHOD,
+        brokerConfig = "group.share.delivery.count.limit=10",
         topics = @Topic(name = "orders", partitions = 3, replicationFactor = 3, config = "min.insync.replicas=2"))
 class CorrectShareWorkersTest {
     private static final int ORDER_COUNT = 20;
@@ -41,12 +45,15 @@ class CorrectShareWorkersTest {
         Effects<String> shipped = startWorkers(world);
         int count = 0;
         while (storm.lastsFor(8)) {
-            shop.send(new ProducerRecord<>("orders", "key-" + count, "order-" + count++)).get();
+            shop.send(new ProducerRecord<>("orders", "key-" + count, "order-" + count++))
+                    .get();
         }
 
         cluster.await().atMost(Duration.ofSeconds(90)).shareGroup("workers").hasNoLag();
         shipped.check().atLeastOnce("orders");
-        assertThat(cluster.history().findings()).extracting(Finding::name).doesNotContain("skipped-records", "redelivered-message");
+        assertThat(cluster.history().findings())
+                .extracting(Finding::name)
+                .doesNotContain("skipped-records", "redelivered-message");
     }
 
     @ExploreTest
@@ -73,7 +80,8 @@ class CorrectShareWorkersTest {
         settings.put("group.id", "workers");
         AtomicBoolean isOpen = new AtomicBoolean(true);
         Thread worker = new Thread(() -> {
-            try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            try (KafkaShareConsumer<String, String> consumer =
+                    new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(List.of("orders"));
                 while (isOpen.get()) {
                     consumer.poll(Duration.ofMillis(50)).forEach(order -> {

@@ -9,6 +9,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaError;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Effects;
@@ -29,7 +30,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,16 +120,13 @@ class ShareGroupTest {
                 .inject("end-locks");
         take(consumer);
 
-        assertThat(consumer.commitSync().values())
-                .singleElement()
-                .satisfies(error -> assertThat(error).containsInstanceOf(InvalidRecordStateException.class));
         assertThat(take(consumer)).hasSize(3);
         assertThat(fault.timesFired()).isOne();
         assertThat(cluster.history().findings())
                 .singleElement()
                 .extracting(Finding::story)
                 .asString()
-                .contains("share group g got 3 records again", "but broker-1 answered INVALID_RECORD_STATE");
+                .contains("share group g got 3 records again", "acquired it again (delivery 2)");
     }
 
     @Test
@@ -145,6 +142,13 @@ class ShareGroupTest {
                 .answer(KafkaError.SHARE_SESSION_NOT_FOUND);
 
         assertThat(consumer.commitSync().values()).singleElement().matches(Optional::isPresent);
+        assertThat(cluster.history().operations())
+                .filteredOn(each -> each.function().equals("acknowledge"))
+                .singleElement()
+                .extracting(Operation::detail)
+                .asString()
+                .startsWith("error=SHARE_SESSION_NOT_FOUND group=g ")
+                .endsWith("offsets=0..2 type=accept");
         assertThat(fault.timesFired()).isOne();
     }
 

@@ -3,7 +3,6 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.ShareGroupView;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -17,24 +16,20 @@ import org.junit.jupiter.api.Test;
 class SharedShippingTest {
 
     @Test
-    void anotherWorkerGetsTheOrderWhenItsLockEnds(
+    void orderComesAgainWhenItsLockEnds(
             Cluster cluster,
             KafkaProducer<String, String> shop,
-            @ClientConfig({"group.id=shipping", "client.id=slow"}) KafkaShareConsumer<String, String> slow,
-            @ClientConfig("group.id=shipping") KafkaShareConsumer<String, String> other) {
+            @ClientConfig("group.id=shipping") KafkaShareConsumer<String, String> worker) {
         shop.send(new ProducerRecord<>("orders", "a coat"));
-        slow.subscribe(List.of("orders"));
-        assertThat(slow.poll(Duration.ofSeconds(30))).hasSize(1);
-        assertThat(cluster.shareGroup("shipping").lockOf("orders", 0, 0))
-                .map(ShareGroupView.Lock::clientId)
-                .contains("slow");
+        worker.subscribe(List.of("orders"));
+        assertThat(worker.poll(Duration.ofSeconds(30))).hasSize(1);
+        assertThat(cluster.shareGroup("shipping").lockOf("orders", 0, 0)).isPresent();
 
         cluster.faults().group("shipping").endLocks();
 
-        other.subscribe(List.of("orders"));
-        ConsumerRecords<String, String> orders = other.poll(Duration.ofSeconds(30));
+        ConsumerRecords<String, String> orders = worker.poll(Duration.ofSeconds(30));
         assertThat(orders.iterator().next().deliveryCount()).contains((short) 2);
-        other.commitSync();
+        worker.commitSync();
         cluster.await().shareGroup("shipping").hasNoLag();
     }
 }

@@ -39,7 +39,8 @@ class ShareListenerTest {
     static class Warehouse {
         private final List<String> shipped = new CopyOnWriteArrayList<>();
 
-        @Bean static Object shareConsumers() throws ReflectiveOperationException {
+        @Bean
+        static Object shareConsumers() throws ReflectiveOperationException {
             return Class.forName(PACKAGE + "core.DefaultShareConsumerFactory")
                     .getConstructor(Map.class)
                     .newInstance(Map.of(
@@ -48,7 +49,9 @@ class ShareListenerTest {
                             "value.deserializer", StringDeserializer.class));
         }
 
-        @Bean static Object shareListeners(@Qualifier("shareConsumers") Object consumers) throws ReflectiveOperationException {
+        @Bean
+        static Object shareListeners(@Qualifier("shareConsumers") Object consumers)
+                throws ReflectiveOperationException {
             return Class.forName(PACKAGE + "config.ShareKafkaListenerContainerFactory")
                     .getConstructors()[0]
                     .newInstance(consumers);

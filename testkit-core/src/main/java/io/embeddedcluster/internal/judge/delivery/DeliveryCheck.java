@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.judge.delivery;
 
-import io.embeddedcluster.internal.judge.operation.Acknowledged;
-import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.judge.operation.Acknowledged;
 import io.embeddedcluster.internal.judge.operation.Assigned;
+import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Committed;
 import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Heartbeat;
@@ -43,19 +43,31 @@ public final class DeliveryCheck {
         DeliveryCheck check = new DeliveryCheck(evidence);
         if (evidence.all(Effect.class).findAny().isEmpty()) {
             check.handovers().forEach(HandoverChecker::hint);
-evidence.all(Acknowledged.class).filter(each -> each.type() == Acknowledged.Type.REJECT && each.call().isOk()).forEach(check::hintAtRejection);
+            evidence.all(Acknowledged.class)
+                    .filter(each -> each.type() == Acknowledged.Type.REJECT
+                            && each.call().isOk())
+                    .forEach(check::hintAtRejection);
         }
         return check.findings.explainedBy(journal);
     }
 
     private void hintAtRejection(Acknowledged rejection) {
-Call call = rejection.call();
-String group = rejection.member().group();
-findings.allowed(FindingKind.REJECTED_RECORDS, () -> Story.of(rejection.partition(), call, call,
-"consumer " + call.client() + " rejected " + Story.offsets(rejection.firstOffset(), rejection.lastOffset() + 1) + " of " + rejection.partition() + " "
-+ Story.at(call.beginMicros()) + ", and share group " + group + " never gets a rejected record again").inGroup(group)); }
+        Call call = rejection.call();
+        String group = rejection.member().group();
+        findings.allowed(
+                FindingKind.REJECTED_RECORDS,
+                () -> Story.of(
+                                rejection.partition(),
+                                call,
+                                call,
+                                "consumer " + call.client() + " rejected "
+                                        + Story.offsets(rejection.firstOffset(), rejection.lastOffset() + 1) + " of "
+                                        + rejection.partition() + " " + Story.at(call.beginMicros())
+                                        + ", and share group " + group + " never gets a rejected record again")
+                        .inGroup(group));
+    }
 
-private void partition(LeaderLog log, Resends resends) {
+    private void partition(LeaderLog log, Resends resends) {
         new WriteChecker(evidence, log, resends, findings).check();
         evidence.reads(log.partition()).forEach(new ReadChecker(evidence, log, findings)::check);
         evidence.shareReaders(log.partition())

@@ -53,8 +53,8 @@ public enum FindingKind {
     /** A member has committed all that it had fetched and then left; correct members do this too, so only the report of a failed test shows it. */
     LEFT_AFTER_COMMIT,
     /** A member of a share group has rejected records; correct members do this too, so only the report of a failed test shows it. */
-REJECTED_RECORDS,
-/** A member has left and another one has joined, so the remaining members had to join twice; always allowed. */
+    REJECTED_RECORDS,
+    /** A member has left and another one has joined, so the remaining members had to join twice; always allowed. */
     REPEATED_REBALANCE;
 
     /** {@return the name that users see, such as {@code lost-write}} */

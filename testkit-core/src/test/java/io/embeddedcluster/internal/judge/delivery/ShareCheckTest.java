@@ -107,7 +107,9 @@ class ShareCheckTest {
                 .shared(2);
 
         assertThat(findings()).noneMatch(line -> line.contains("archived-record") || line.contains("rejected-records"));
-assertThat(Past.lines(past.hints())).containsExactly("ALLOWED rejected-records: consumer y rejected offset 1 of orders-0 at 10 ms, and share group shipping never gets a rejected record again");
+        assertThat(Past.lines(past.hints()))
+                .containsExactly(
+                        "ALLOWED rejected-records: consumer y rejected offset 1 of orders-0 at 10 ms, and share group shipping never gets a rejected record again");
     }
 
     @Test

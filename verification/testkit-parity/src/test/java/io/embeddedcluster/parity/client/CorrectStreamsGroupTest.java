@@ -25,13 +25,17 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No check may blame a correct application with {@code group.protocol=streams} or our brokers, whatever the faults are. */
 @Tag("soak")
-@EmbeddedCluster(brokers = 3, quorum = 3, scope = ClusterScope.METHOD,
+@EmbeddedCluster(
+        brokers = 3,
+        quorum = 3,
+        scope = ClusterScope.METHOD,
         topics = @Topic(name = "orders", partitions = 3, replicationFactor = 3, config = "min.insync.replicas=2"))
 class CorrectStreamsGroupTest {
     private static final int ORDER_COUNT = 20;
@@ -46,12 +50,15 @@ class CorrectStreamsGroupTest {
         Effects<String> shipped = startShippers(world);
         int count = 0;
         while (storm.lastsFor(8)) {
-            shop.send(new ProducerRecord<>("orders", "key-" + count, "order-" + count++)).get();
+            shop.send(new ProducerRecord<>("orders", "key-" + count, "order-" + count++))
+                    .get();
         }
 
         cluster.await().atMost(Duration.ofSeconds(90)).group("shipping").hasNoLag();
         shipped.check().atLeastOnce("orders");
-        assertThat(cluster.history().findings()).extracting(Finding::name).doesNotContain("skipped-records", "two-owners", "unfenced-commit");
+        assertThat(cluster.history().findings())
+                .extracting(Finding::name)
+                .doesNotContain("skipped-records", "two-owners", "unfenced-commit");
     }
 
     @ExploreTest
@@ -71,15 +78,25 @@ class CorrectStreamsGroupTest {
         world.application("shipper", 2, instance -> {
             Properties settings = new Properties();
             settings.putAll(instance.properties());
-            settings.putAll(Map.of("application.id", "shipping", "group.protocol", "streams", "commit.interval.ms", 100,
-                    "state.dir", Files.createTempDirectory(state, "instance").toString()));
+            settings.putAll(Map.of(
+                    "application.id",
+                    "shipping",
+                    "group.protocol",
+                    "streams",
+                    "commit.interval.ms",
+                    100,
+                    "state.dir",
+                    Files.createTempDirectory(state, "instance").toString()));
             Effects<String> own = shipped.by(instance);
             StreamsBuilder builder = new StreamsBuilder();
-            builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String())).foreach((key, order) -> {
-                own.add(order);
-                done.add(order);
-            });
+            builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String()))
+                    .foreach((key, order) -> {
+                        own.add(order);
+                        done.add(order);
+                    });
             KafkaStreams streams = new KafkaStreams(builder.build(), settings);
+            // Kafka Streams 4.4 can lose a thread when its member is expelled, also on real brokers.
+            streams.setUncaughtExceptionHandler(problem -> StreamThreadExceptionResponse.REPLACE_THREAD);
             streams.start();
             return streams;
         });
