@@ -118,11 +118,10 @@ final class ConsumerRecords {
                 targetKey(groupId, memberId),
                 VERSION,
                 new ConsumerGroupTargetAssignmentMemberValue()
-                        .topicPartitions(target.partitions().entrySet().stream()
-                                .map(topic -> new ConsumerGroupTargetAssignmentMemberValue.TopicPartition()
-                                        .topicId(topic.getKey())
-                                        .partitions(List.copyOf(topic.getValue())))
-                                .toList()));
+                        .topicPartitions(target.byTopic(
+                                (topicId, partitions) -> new ConsumerGroupTargetAssignmentMemberValue.TopicPartition()
+                                        .topicId(topicId)
+                                        .partitions(partitions))));
     }
 
     static Assignment read(ConsumerGroupTargetAssignmentMemberValue value) {

@@ -14,7 +14,6 @@ import io.embeddedcluster.internal.kafka.coordinator.group.MemberIdentity;
 import io.embeddedcluster.internal.kafka.coordinator.group.assignor.Assignment;
 import io.embeddedcluster.internal.kafka.coordinator.group.assignor.PartitionAssignor;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
-import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
@@ -24,8 +23,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -148,16 +145,8 @@ public final class ConsumerGroupHeartbeatHandler
                 topics == null ? null : new TreeSet<>(topics),
                 body.subscribedTopicRegex(),
                 body.serverAssignor(),
-                owned == null ? null : assignment(owned),
+                owned == null ? null : Assignment.of(owned, topic -> topic.topicId(), topic -> topic.partitions()),
                 topic -> rights.allows(DESCRIBE, TOPIC, topic));
-    }
-
-    private static Assignment assignment(List<ConsumerGroupHeartbeatRequest.TopicPartitions> owned) {
-        TreeMap<Uuid, SortedSet<Integer>> partitions = new TreeMap<>();
-        owned.forEach(topic -> partitions
-                .computeIfAbsent(topic.topicId(), id -> new TreeSet<>())
-                .addAll(topic.partitions()));
-        return new Assignment(partitions);
     }
 
     private static ConsumerGroupHeartbeatResponse response(HeartbeatAnswer answer) {
@@ -173,11 +162,10 @@ public final class ConsumerGroupHeartbeatHandler
                         assignment == null
                                 ? null
                                 : new ConsumerGroupHeartbeatResponse.Assignment()
-                                        .topicPartitions(assignment.partitions().entrySet().stream()
-                                                .map(topic -> new ConsumerGroupHeartbeatResponse.TopicPartitions()
-                                                        .topicId(topic.getKey())
-                                                        .partitions(List.copyOf(topic.getValue())))
-                                                .toList()));
+                                        .topicPartitions(assignment.byTopic((topicId, partitions) ->
+                                                new ConsumerGroupHeartbeatResponse.TopicPartitions()
+                                                        .topicId(topicId)
+                                                        .partitions(partitions))));
     }
 
     private static ConsumerGroupHeartbeatResponse refused(ErrorCode error, @Nullable String reason) {

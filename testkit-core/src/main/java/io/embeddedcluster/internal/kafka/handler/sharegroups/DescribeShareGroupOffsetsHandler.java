@@ -48,7 +48,6 @@ public final class DescribeShareGroupOffsetsHandler
 
     private static final int CONSUMER = -1;
     private static final long LATEST = -1;
-    private static final ShareState NO_STATE = new ShareState(0, 0, ShareState.UNSET, ShareState.UNSET, List.of());
 
     private final ShareGroupHandlers broker;
 
@@ -137,13 +136,14 @@ public final class DescribeShareGroupOffsetsHandler
     }
 
     private void describe(SharePartitionKey key, Consumer<DescribeShareGroupOffsetsResponsePartition> done) {
-        broker.states().summarize(key, (error, summary) -> {
-            // observed: an error of the share coordinator looks like a partition without a state
-            ShareState state = error.error() == ErrorCode.NONE ? summary : NO_STATE;
+        broker.states().summarize(key, (error, state) -> {
             DescribeShareGroupOffsetsResponsePartition read = result(key.partition(), ErrorCode.NONE)
                     .startOffset(state.startOffset())
                     .leaderEpoch(state.leaderEpoch());
-            if (state.startOffset() == ShareState.UNSET || state.completeCount() == ShareState.UNSET) {
+            if (error.error() != ErrorCode.NONE) {
+                // observed: an error of the share coordinator looks like a partition without a state
+                done.accept(read.startOffset(ShareState.UNSET).leaderEpoch(0));
+            } else if (state.startOffset() == ShareState.UNSET || state.completeCount() == ShareState.UNSET) {
                 done.accept(read);
             } else {
                 askLatestOffset(
