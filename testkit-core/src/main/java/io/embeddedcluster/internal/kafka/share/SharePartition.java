@@ -321,9 +321,6 @@ public final class SharePartition {
 
     /** Continues after these spans have got a stored state. */
     private void changed(List<Span> spans) {
-        if (hasEnded()) {
-            return;
-        }
         records.advance(context.rules());
         context.delayed().wake(partition());
         for (Span span : spans) {

@@ -76,7 +76,7 @@ class ApiKeyTest {
                     .toList();
         }
         assertThat(generated)
-                .hasSize(130)
+                .hasSize(186)
                 .containsExactlyInAnyOrderElementsOf(
                         MessagePair.all().stream().map(MessagePair::toString).toList());
     }

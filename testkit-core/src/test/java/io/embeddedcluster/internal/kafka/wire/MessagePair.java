@@ -17,6 +17,34 @@ import io.embeddedcluster.internal.kafka.wire.message.OffsetCommitKey;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetCommitValue;
 import io.embeddedcluster.internal.kafka.wire.message.RequestHeader;
 import io.embeddedcluster.internal.kafka.wire.message.ResponseHeader;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupCurrentMemberAssignmentKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupCurrentMemberAssignmentValue;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupMemberMetadataKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupMemberMetadataValue;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupMetadataKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupMetadataValue;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupStatePartitionMetadataKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupStatePartitionMetadataValue;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupTargetAssignmentMemberKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupTargetAssignmentMemberValue;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupTargetAssignmentMetadataKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareGroupTargetAssignmentMetadataValue;
+import io.embeddedcluster.internal.kafka.wire.message.ShareSnapshotKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareSnapshotValue;
+import io.embeddedcluster.internal.kafka.wire.message.ShareUpdateKey;
+import io.embeddedcluster.internal.kafka.wire.message.ShareUpdateValue;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupCurrentMemberAssignmentKey;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupCurrentMemberAssignmentValue;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupMemberMetadataKey;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupMemberMetadataValue;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupMetadataKey;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupMetadataValue;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTargetAssignmentMemberKey;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTargetAssignmentMemberValue;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTargetAssignmentMetadataKey;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTargetAssignmentMetadataValue;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTopologyKey;
+import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupTopologyValue;
 import io.embeddedcluster.internal.kafka.wire.message.TransactionLogKey;
 import io.embeddedcluster.internal.kafka.wire.message.TransactionLogValue;
 import java.lang.reflect.Constructor;
@@ -81,12 +109,39 @@ public record MessagePair(MessageType<?> type, Class<? extends Message> real) {
                 ConsumerGroupTargetAssignmentMemberKey.TYPE,
                 ConsumerGroupTargetAssignmentMemberValue.TYPE,
                 ConsumerGroupTargetAssignmentMetadataKey.TYPE,
-                ConsumerGroupTargetAssignmentMetadataValue.TYPE);
+                ConsumerGroupTargetAssignmentMetadataValue.TYPE,
+                ShareGroupMetadataKey.TYPE,
+                ShareGroupMetadataValue.TYPE,
+                ShareGroupMemberMetadataKey.TYPE,
+                ShareGroupMemberMetadataValue.TYPE,
+                ShareGroupTargetAssignmentMetadataKey.TYPE,
+                ShareGroupTargetAssignmentMetadataValue.TYPE,
+                ShareGroupTargetAssignmentMemberKey.TYPE,
+                ShareGroupTargetAssignmentMemberValue.TYPE,
+                ShareGroupCurrentMemberAssignmentKey.TYPE,
+                ShareGroupCurrentMemberAssignmentValue.TYPE,
+                ShareGroupStatePartitionMetadataKey.TYPE,
+                ShareGroupStatePartitionMetadataValue.TYPE,
+                StreamsGroupMetadataKey.TYPE,
+                StreamsGroupMetadataValue.TYPE,
+                StreamsGroupMemberMetadataKey.TYPE,
+                StreamsGroupMemberMetadataValue.TYPE,
+                StreamsGroupTargetAssignmentMetadataKey.TYPE,
+                StreamsGroupTargetAssignmentMetadataValue.TYPE,
+                StreamsGroupTargetAssignmentMemberKey.TYPE,
+                StreamsGroupTargetAssignmentMemberValue.TYPE,
+                StreamsGroupCurrentMemberAssignmentKey.TYPE,
+                StreamsGroupCurrentMemberAssignmentValue.TYPE,
+                StreamsGroupTopologyKey.TYPE,
+                StreamsGroupTopologyValue.TYPE);
+        Stream<MessageType<?>> ofShareStates =
+                Stream.of(ShareSnapshotKey.TYPE, ShareSnapshotValue.TYPE, ShareUpdateKey.TYPE, ShareUpdateValue.TYPE);
         Stream<MessageType<?>> ofTransactions = Stream.of(TransactionLogKey.TYPE, TransactionLogValue.TYPE);
         return Stream.of(
                         headers.map(MessagePair::of),
                         bodies.map(MessagePair::of),
                         ofGroups.map(type -> pair(type, COORDINATOR + "group.generated." + type.name())),
+                        ofShareStates.map(type -> pair(type, COORDINATOR + "share.generated." + type.name())),
                         ofTransactions.map(type -> pair(type, COORDINATOR + "transaction.generated." + type.name())))
                 .flatMap(pairs -> pairs)
                 .toList();

@@ -235,6 +235,15 @@ final class ShareCases {
             s.acknowledge("a", 1, batch(0, 0, RELEASE));
             s.fetch("a", 0).doesNotContain("first_offset=0");
         });
+        cases.put("accepted records behind an open one count for the limit of locks", s -> {
+            s.configure("share.partition.max.record.locks", "100");
+            s.fill(40, 40, 40, 40);
+            s.fetch("a", 0).contains(acquired(0, 119, 1));
+            s.acknowledge("a", 1, batch(1, 119, ACCEPT));
+            s.fetchNothing("b", 0);
+            s.acknowledge("a", 2, batch(0, 0, ACCEPT));
+            s.fetch("b", 1).contains(acquired(120, 159, 1));
+        });
         cases.put("the limit of locks stops the next fetch", s -> {
             s.configure("share.partition.max.record.locks", "100");
             s.fill(40, 40, 40, 40);

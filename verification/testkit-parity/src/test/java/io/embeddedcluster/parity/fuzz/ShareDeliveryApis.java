@@ -68,10 +68,11 @@ final class ShareDeliveryApis {
             super(key);
             field("group_id", QUEUE);
             field("member_id", Draw.oneOf("a", "b"));
+            // Only the scripts close sessions: both servers answer before the released records are available again.
             field(
                     "share_session_epoch",
                     scene -> scene.dice().isOneIn(10)
-                            ? Draw.oneOf(0, -1, -2, session(scene).epoch + 1).draw(scene)
+                            ? Draw.oneOf(0, -2, session(scene).epoch + 1).draw(scene)
                             : session(scene).epoch);
             // Kafka reads and writes the state in the background. A fetch that waits for less could miss records.
             field("max_wait_ms", Draw.oneOf(200));
@@ -98,11 +99,13 @@ final class ShareDeliveryApis {
                             0,
                             session(scene).firstOffset
                                     + (int) Draw.mostly(0, 1, 2, -1).draw(scene)));
+            // No range reaches from final records to one that was never acquired. If no record is in flight, Kafka 4.4
+            // fails with an exception.
             field(
                     BATCHES + ".last_offset",
-                    scene -> lastOffset = (long) Draw.mostly(
-                                    session(scene).lastOffset, firstOffset, firstOffset, session(scene).lastOffset + 1)
-                            .draw(scene));
+                    scene -> lastOffset =
+                            (long) Draw.mostly(session(scene).lastOffset, firstOffset, firstOffset, firstOffset - 1)
+                                    .draw(scene));
             field(
                     BATCHES + ".acknowledge_types",
                     scene -> Draw.oneOf(1, 1, 1, Math.max(0, lastOffset - firstOffset + 1))

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.coordinator.sharestate;
 
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteShareGroupStateRequest.DeleteStateData;
@@ -27,12 +28,13 @@ final class DeleteCall extends StateCall<DeleteShareGroupStateRequest, DeleteSha
     }
 
     @Override
-    public Map<SharePartitionKey, ShareState> parts(DeleteShareGroupStateRequest request) {
+    public Parts parts(DeleteShareGroupStateRequest request) {
         return partsOf(
+                request.groupId(),
                 request.topics(),
+                DeleteStateData::topicId,
                 DeleteStateData::partitions,
-                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                asked -> ShareState.EMPTY);
+                asked -> Map.entry(asked.partition(), ShareState.EMPTY));
     }
 
     @Override
@@ -41,9 +43,10 @@ final class DeleteCall extends StateCall<DeleteShareGroupStateRequest, DeleteSha
     }
 
     @Override
-    public DeleteShareGroupStateResponse response(Map<SharePartitionKey, StateAnswer> answers) {
+    public DeleteShareGroupStateResponse response(Map<SharePartitionKey, StateAnswer> answers, List<Uuid> emptyTopics) {
         return new DeleteShareGroupStateResponse()
                 .results(SharePartitionKey.byTopic(
+                        emptyTopics,
                         answers,
                         DeleteCall::result,
                         (topicId, partitions) ->

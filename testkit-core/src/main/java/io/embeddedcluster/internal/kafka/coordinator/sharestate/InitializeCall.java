@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.coordinator.sharestate;
 
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.InitializeShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.InitializeShareGroupStateRequest.InitializeStateData;
@@ -33,12 +34,13 @@ final class InitializeCall extends StateCall<InitializeShareGroupStateRequest, I
     }
 
     @Override
-    public Map<SharePartitionKey, ShareState> parts(InitializeShareGroupStateRequest request) {
+    public Parts parts(InitializeShareGroupStateRequest request) {
         return partsOf(
+                request.groupId(),
                 request.topics(),
+                InitializeStateData::topicId,
                 InitializeStateData::partitions,
-                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                asked -> ShareState.initial(asked.stateEpoch(), asked.startOffset()));
+                asked -> Map.entry(asked.partition(), ShareState.initial(asked.stateEpoch(), asked.startOffset())));
     }
 
     @Override
@@ -47,9 +49,11 @@ final class InitializeCall extends StateCall<InitializeShareGroupStateRequest, I
     }
 
     @Override
-    public InitializeShareGroupStateResponse response(Map<SharePartitionKey, StateAnswer> answers) {
+    public InitializeShareGroupStateResponse response(
+            Map<SharePartitionKey, StateAnswer> answers, List<Uuid> emptyTopics) {
         return new InitializeShareGroupStateResponse()
                 .results(SharePartitionKey.byTopic(
+                        emptyTopics,
                         answers,
                         InitializeCall::result,
                         (topicId, partitions) ->

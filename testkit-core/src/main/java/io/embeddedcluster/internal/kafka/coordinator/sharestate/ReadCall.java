@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.coordinator.sharestate;
 
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateRequest.PartitionData;
@@ -27,12 +28,13 @@ final class ReadCall extends StateCall<ReadShareGroupStateRequest, ReadShareGrou
     }
 
     @Override
-    public Map<SharePartitionKey, ShareState> parts(ReadShareGroupStateRequest request) {
+    public Parts parts(ReadShareGroupStateRequest request) {
         return partsOf(
+                request.groupId(),
                 request.topics(),
+                ReadStateData::topicId,
                 ReadStateData::partitions,
-                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                asked -> ShareState.ofLeader(asked.leaderEpoch()));
+                asked -> Map.entry(asked.partition(), ShareState.ofLeader(asked.leaderEpoch())));
     }
 
     @Override
@@ -41,9 +43,10 @@ final class ReadCall extends StateCall<ReadShareGroupStateRequest, ReadShareGrou
     }
 
     @Override
-    public ReadShareGroupStateResponse response(Map<SharePartitionKey, StateAnswer> answers) {
+    public ReadShareGroupStateResponse response(Map<SharePartitionKey, StateAnswer> answers, List<Uuid> emptyTopics) {
         return new ReadShareGroupStateResponse()
                 .results(SharePartitionKey.byTopic(
+                        emptyTopics,
                         answers,
                         ReadCall::result,
                         (topicId, partitions) ->

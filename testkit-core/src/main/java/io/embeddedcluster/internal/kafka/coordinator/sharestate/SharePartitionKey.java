@@ -35,10 +35,12 @@ public record SharePartitionKey(String groupId, Uuid topicId, int partition) {
 
     /** Returns the topics of a response, each with its partitions, in the order of the answers. */
     public static <A, P, T> List<T> byTopic(
+            List<Uuid> emptyTopics,
             Map<SharePartitionKey, A> answers,
             BiFunction<SharePartitionKey, A, P> partition,
             BiFunction<Uuid, List<P>, T> topic) {
         Map<Uuid, List<P>> topics = new LinkedHashMap<>();
+        emptyTopics.forEach(topicId -> topics.put(topicId, new ArrayList<>()));
         answers.forEach((key, answer) ->
                 topics.computeIfAbsent(key.topicId, id -> new ArrayList<>()).add(partition.apply(key, answer)));
         return topics.entrySet().stream()

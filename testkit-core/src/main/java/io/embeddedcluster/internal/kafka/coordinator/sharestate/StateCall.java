@@ -1,12 +1,13 @@
 package io.embeddedcluster.internal.kafka.coordinator.sharestate;
 
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.MessageType;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -51,20 +52,24 @@ public abstract class StateCall<Q extends WireMessage, R extends WireMessage> {
     /** Returns a request about one share-partition. */
     abstract Q request(SharePartitionKey key, ShareState asked);
 
-    /** Returns the share-partitions of a request, each with the numbers that the request has for it. */
-    public abstract Map<SharePartitionKey, ShareState> parts(Q request);
+    /** Returns the parts of a request. */
+    public abstract Parts parts(Q request);
 
-    /** As in Kafka, a request has no parts at all if one of its topics has no partitions. */
-    static <T, P> Map<SharePartitionKey, ShareState> partsOf(
+    static <T, P> Parts partsOf(
+            String groupId,
             List<T> topics,
+            Function<T, Uuid> topicId,
             Function<T, List<P>> partitions,
-            BiFunction<T, P, SharePartitionKey> key,
-            Function<P, ShareState> asked) {
-        Map<SharePartitionKey, ShareState> parts = new LinkedHashMap<>();
-        if (topics.stream().map(partitions).noneMatch(List::isEmpty)) {
-            topics.forEach(topic -> partitions
-                    .apply(topic)
-                    .forEach(partition -> parts.put(key.apply(topic, partition), asked.apply(partition))));
+            Function<P, Map.Entry<Integer, ShareState>> asked) {
+        Parts parts = new Parts(new LinkedHashMap<>(), new ArrayList<>());
+        for (T topic : topics) {
+            if (partitions.apply(topic).isEmpty()) {
+                parts.emptyTopics().add(topicId.apply(topic));
+            }
+            partitions.apply(topic).stream()
+                    .map(asked)
+                    .forEach(part -> parts.asked()
+                            .put(new SharePartitionKey(groupId, topicId.apply(topic), part.getKey()), part.getValue()));
         }
         return parts;
     }
@@ -81,9 +86,17 @@ public abstract class StateCall<Q extends WireMessage, R extends WireMessage> {
     abstract void carryOut(
             ShareStateShard shard, SharePartitionKey key, ShareState asked, Consumer<StateAnswer> answer);
 
-    /** Returns the response with these answers. */
-    public abstract R response(Map<SharePartitionKey, StateAnswer> answers);
+    /** Returns the response with these answers, and with these topics that have none. */
+    public abstract R response(Map<SharePartitionKey, StateAnswer> answers, List<Uuid> emptyTopics);
 
     /** Returns the answer in a response about one share-partition. */
     abstract StateAnswer answerIn(R response);
+
+    /**
+     * The parts of a request.
+     *
+     * @param asked the share-partitions, each with the numbers that the request has for it
+     * @param emptyTopics the topics for which the request names no partition
+     */
+    public record Parts(Map<SharePartitionKey, ShareState> asked, List<Uuid> emptyTopics) {}
 }

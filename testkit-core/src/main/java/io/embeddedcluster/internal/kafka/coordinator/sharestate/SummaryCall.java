@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.coordinator.sharestate;
 
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateSummaryRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ReadShareGroupStateSummaryRequest.PartitionData;
@@ -31,12 +32,13 @@ final class SummaryCall extends StateCall<ReadShareGroupStateSummaryRequest, Rea
     }
 
     @Override
-    public Map<SharePartitionKey, ShareState> parts(ReadShareGroupStateSummaryRequest request) {
+    public Parts parts(ReadShareGroupStateSummaryRequest request) {
         return partsOf(
+                request.groupId(),
                 request.topics(),
+                ReadStateSummaryData::topicId,
                 ReadStateSummaryData::partitions,
-                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                asked -> ShareState.EMPTY);
+                asked -> Map.entry(asked.partition(), ShareState.EMPTY));
     }
 
     @Override
@@ -45,9 +47,11 @@ final class SummaryCall extends StateCall<ReadShareGroupStateSummaryRequest, Rea
     }
 
     @Override
-    public ReadShareGroupStateSummaryResponse response(Map<SharePartitionKey, StateAnswer> answers) {
+    public ReadShareGroupStateSummaryResponse response(
+            Map<SharePartitionKey, StateAnswer> answers, List<Uuid> emptyTopics) {
         return new ReadShareGroupStateSummaryResponse()
                 .results(SharePartitionKey.byTopic(
+                        emptyTopics,
                         answers,
                         SummaryCall::result,
                         (topicId, partitions) ->

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.coordinator.sharestate;
 
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateRequest.PartitionData;
@@ -39,23 +40,26 @@ final class WriteCall extends StateCall<WriteShareGroupStateRequest, WriteShareG
     }
 
     @Override
-    public Map<SharePartitionKey, ShareState> parts(WriteShareGroupStateRequest request) {
+    public Parts parts(WriteShareGroupStateRequest request) {
         return partsOf(
+                request.groupId(),
                 request.topics(),
+                WriteStateData::topicId,
                 WriteStateData::partitions,
-                (topic, asked) -> new SharePartitionKey(request.groupId(), topic.topicId(), asked.partition()),
-                asked -> new ShareState(
-                        asked.stateEpoch(),
-                        asked.leaderEpoch(),
-                        asked.startOffset(),
-                        asked.deliveryCompleteCount(),
-                        asked.stateBatches().stream()
-                                .map(batch -> new StateBatch(
-                                        batch.firstOffset(),
-                                        batch.lastOffset(),
-                                        batch.deliveryState(),
-                                        batch.deliveryCount()))
-                                .toList()));
+                asked -> Map.entry(
+                        asked.partition(),
+                        new ShareState(
+                                asked.stateEpoch(),
+                                asked.leaderEpoch(),
+                                asked.startOffset(),
+                                asked.deliveryCompleteCount(),
+                                asked.stateBatches().stream()
+                                        .map(batch -> new StateBatch(
+                                                batch.firstOffset(),
+                                                batch.lastOffset(),
+                                                batch.deliveryState(),
+                                                batch.deliveryCount()))
+                                        .toList())));
     }
 
     @Override
@@ -64,9 +68,10 @@ final class WriteCall extends StateCall<WriteShareGroupStateRequest, WriteShareG
     }
 
     @Override
-    public WriteShareGroupStateResponse response(Map<SharePartitionKey, StateAnswer> answers) {
+    public WriteShareGroupStateResponse response(Map<SharePartitionKey, StateAnswer> answers, List<Uuid> emptyTopics) {
         return new WriteShareGroupStateResponse()
                 .results(SharePartitionKey.byTopic(
+                        emptyTopics,
                         answers,
                         WriteCall::result,
                         (topicId, partitions) ->

@@ -19,6 +19,7 @@ import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse.Partiti
 import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse.ShareFetchableTopicResponse;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -140,6 +141,7 @@ final class PendingShareFetch implements DelayedOperation {
         request.respond(new ShareFetchResponse()
                 .acquisitionLockTimeoutMs(shares.context().lockMillisOf(session.groupId()))
                 .responses(SharePartitionKey.byTopic(
+                        List.of(),
                         deliveries,
                         (key, delivery) -> answer(key, delivery, endpoints),
                         (topicId, partitions) -> new ShareFetchableTopicResponse()

@@ -91,6 +91,7 @@ final class ShareAcknowledgeHandler extends RequestHandler<ShareAcknowledgeReque
         Map<Integer, BrokerRegistration> endpoints = new TreeMap<>();
         return new ShareAcknowledgeResponse()
                 .responses(SharePartitionKey.byTopic(
+                        List.of(),
                         results,
                         (key, error) -> {
                             PartitionData answer = new PartitionData()

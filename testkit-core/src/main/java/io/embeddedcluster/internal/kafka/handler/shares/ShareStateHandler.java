@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.kafka.coordinator.sharestate.StateCall;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
+import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,18 +43,21 @@ final class ShareStateHandler<Q extends WireMessage, R extends WireMessage> exte
 
     @Override
     public void handle(Request<Q, R> request) {
-        Map<SharePartitionKey, ShareState> parts = call.parts(request.body());
-        // As in Kafka, the response for an empty group id is empty. Our brokers always need an answer.
-        parts.keySet()
-                .removeIf(key -> key.groupId().isEmpty() && !request.context().isInternal());
+        StateCall.Parts parts = call.parts(request.body());
+        // As in Kafka, the response is empty if the group id or a topic is empty. Our brokers always need an answer.
+        boolean isIgnored = !parts.emptyTopics().isEmpty() && apiKey() != ApiKey.INITIALIZE_SHARE_GROUP_STATE;
+        parts.asked()
+                .keySet()
+                .removeIf(key -> (isIgnored || key.groupId().isEmpty())
+                        && !request.context().isInternal());
         Map<SharePartitionKey, StateAnswer> answers = new LinkedHashMap<>();
         request.<Map.Entry<SharePartitionKey, ShareState>, StateAnswer>respondToEach(
-                List.copyOf(parts.entrySet()),
+                List.copyOf(parts.asked().entrySet()),
                 (part, done) -> serve(part, answer -> {
                     answers.put(part.getKey(), answer);
                     done.accept(answer);
                 }),
-                all -> call.response(answers));
+                all -> call.response(answers, List.of()));
     }
 
     private void serve(Map.Entry<SharePartitionKey, ShareState> part, Consumer<StateAnswer> answer) {
@@ -67,7 +71,8 @@ final class ShareStateHandler<Q extends WireMessage, R extends WireMessage> exte
     @Override
     public Optional<R> errorResponse(Q request, short version, ErrorCode error) {
         Map<SharePartitionKey, StateAnswer> answers = new LinkedHashMap<>();
-        call.parts(request).keySet().forEach(key -> answers.put(key, StateAnswer.of(error)));
-        return Optional.of(call.response(answers));
+        StateCall.Parts parts = call.parts(request);
+        parts.asked().keySet().forEach(key -> answers.put(key, StateAnswer.of(error)));
+        return Optional.of(call.response(answers, parts.emptyTopics()));
     }
 }
