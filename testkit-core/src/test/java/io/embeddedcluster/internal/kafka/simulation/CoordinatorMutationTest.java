@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("seeds")
 class CoordinatorMutationTest {
 
-    private static final int SEEDS = 100;
+    private static final int SEEDS = 300;
 
     /** Either check may fail first, depending on what is missing. */
     private static final String ONCE = "output exactly once|committed offsets and output agree";
@@ -188,12 +188,14 @@ class CoordinatorMutationTest {
                 return false;
             }
         }),
-        TELLS_A_LEADER_WHAT_IS_NOT_REPLICATED(ShareSimulation::new, AGAIN, new CoordinatorRules() {
-            @Override
-            public boolean awaitCommit() {
-                return false;
-            }
-        });
+        // If the next coordinator lacks the first snapshot, no leader can load the share-partition.
+        TELLS_A_LEADER_WHAT_IS_NOT_REPLICATED(
+                ShareSimulation::new, AGAIN + "|no record is held for ever", new CoordinatorRules() {
+                    @Override
+                    public boolean awaitCommit() {
+                        return false;
+                    }
+                });
 
         private final Pattern promise;
 

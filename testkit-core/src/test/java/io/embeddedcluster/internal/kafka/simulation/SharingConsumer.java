@@ -131,8 +131,10 @@ final class SharingConsumer implements GroupMember, GroupMembership.Worker {
             });
         }
 
+        /** Some records take so long that their leader is replaced meanwhile. */
         private void pollLater() {
-            client.host().timers().schedule(Duration.ofMillis(random.nextInt(5, 60)), this::poll);
+            boolean isSlow = !decided.isEmpty() && !workload.isQuiet() && random.nextInt(4) == 0;
+            client.host().timers().schedule(Duration.ofMillis(random.nextInt(5, isSlow ? 500 : 60)), this::poll);
         }
 
         private ShareFetchRequest request(List<Partition> led, Map<Partition, SortedMap<Long, Byte>> sent) {
