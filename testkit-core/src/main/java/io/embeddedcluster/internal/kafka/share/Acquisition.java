@@ -89,26 +89,37 @@ final class Acquisition {
                 .toList();
         int suspectFrom = Math.max(2, (deliveryLimit + 1) / 2);
         boolean isSuspect = available.stream().anyMatch(span -> span.deliveryCount >= suspectFrom);
-        long part = isSuspect && acquiredCount > 0 ? 0 : Long.MAX_VALUE;
-        for (Span span : available) {
-            if (deliveryLimit > 2 && span.deliveryCount == deliveryLimit - 1) {
-                part = Math.min(part, 1);
-            } else if (span.deliveryCount >= suspectFrom) {
-                part = Math.min(
-                        part,
-                        Math.max(
-                                1,
-                                (batch.lastOffset - batch.firstOffset + 1) >> (span.deliveryCount - suspectFrom + 1)));
-            }
-            long count = Math.min(part - acquiredCount, allowedCount());
-            if (count > 0) {
-                take(records.cut(span, first, last), count);
-            }
+        if (!isSuspect || acquiredCount == 0) {
+            takeAgain(available, first, last, suspectFrom);
         }
         if (isSuspect) {
             wantedCount = 0;
         }
         return last + 1;
+    }
+
+    /** The first suspect record decides how large the part is. As in Kafka, this has no effect if the part is full before this record. */
+    private void takeAgain(List<Span> available, long first, long last, int suspectFrom) {
+        long partSize = 0;
+        for (Span span : available) {
+            if (deliveryLimit > 2 && span.deliveryCount == deliveryLimit - 1) {
+                if (acquiredCount == 0) {
+                    take(records.cut(span, first, last), 1);
+                }
+                return;
+            }
+            if (partSize == 0 && span.deliveryCount >= suspectFrom) {
+                partSize = Math.max(
+                        1,
+                        (span.batch.lastOffset - span.batch.firstOffset + 1) >> (span.deliveryCount - suspectFrom + 1));
+            }
+            take(
+                    records.cut(span, first, last),
+                    Math.min(allowedCount(), partSize > acquiredCount ? partSize - acquiredCount : Long.MAX_VALUE));
+            if (acquiredCount == partSize || allowedCount() == 0) {
+                return;
+            }
+        }
     }
 
     private long allowedCount() {

@@ -58,6 +58,7 @@ final class SharePromises {
         if (now == null || now.equals(before)) {
             return;
         }
+        known.lastLoaded = now;
         known.leaderEpoch = broker.node()
                 .orElseThrow()
                 .replica(partition.topicPartition())
@@ -130,9 +131,15 @@ final class SharePromises {
     }
 
     /** A broker has confirmed that a record is accepted or rejected. */
-    void confirmed(int nodeId, Partition partition, long offset) {
+    void confirmed(int nodeId, String memberId, Partition partition, long offset) {
+        Seen known = seen.get(new Replica(nodeId, partition));
+        Range was = byOffset(known.lastLoaded).get(offset);
+        if (was != null && was.memberId().equals(memberId)) {
+            checkFinished(partition, offset, was); // the leadership has ended during the write
+        }
+
         Fate fate = fate(partition, offset);
-        fate.confirmedInEpoch = Math.min(fate.confirmedInEpoch, seen.get(new Replica(nodeId, partition)).leaderEpoch);
+        fate.confirmedInEpoch = Math.min(fate.confirmedInEpoch, known.leaderEpoch);
     }
 
     void delivered(Partition partition, AcquiredRecords range, List<RecordBatch> batches) {
@@ -180,6 +187,7 @@ final class SharePromises {
     /** The last observed state of a share-partition on one broker. */
     private static final class Seen {
         private @Nullable SharePartitionView view;
+        private SharePartitionView lastLoaded = new SharePartitionView(0, List.of());
         private int leaderEpoch;
     }
 

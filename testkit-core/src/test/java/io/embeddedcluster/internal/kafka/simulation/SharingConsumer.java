@@ -204,7 +204,7 @@ final class SharingConsumer implements GroupMember, GroupMembership.Worker {
                 workload.count("renewals");
                 decide(partition, offset);
             } else if (type != RELEASE) {
-                promises.confirmed(nodeId, partition, offset);
+                promises.confirmed(nodeId, membership.memberId, partition, offset);
             }
         }
 
