@@ -181,6 +181,7 @@ class OlderKafkaTest {
         assertThat(finalizedFeatures("4.0")).containsOnlyKeys("transaction.version");
         assertThat(finalizedFeatures("4.1"))
                 .containsOnlyKeys("eligible.leader.replicas.version", "transaction.version");
+        assertThat(finalizedFeatures("4.2")).containsKeys("share.version", "streams.version");
     }
 
     private static Map<String, FinalizedVersionRange> finalizedFeatures(String release) throws Exception {
@@ -201,6 +202,8 @@ class OlderKafkaTest {
         assertThatThrownBy(builder::start)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("transaction.version: 2 (expected: 0, because Kafka 3.9 does not have this feature)");
+        assertThatThrownBy(Cluster.builder().kafkaVersion("4.3").brokerConfig("share.version", "2")::start)
+                .hasMessage("share.version: 2 (expected: at most 1, because Kafka 4.3 does not have this level)");
         assertThatThrownBy(Cluster.builder().kafkaVersion("3.9").engine("kafka")::start)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the servers of engine kafka have a version of their own");

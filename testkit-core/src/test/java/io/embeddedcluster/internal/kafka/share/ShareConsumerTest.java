@@ -9,7 +9,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.internal.kafka.fixture.BrokerCluster;
+import io.embeddedcluster.internal.kafka.fixture.RawRequest;
 import io.embeddedcluster.internal.kafka.model.TopicName;
+import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasRequest;
+import io.embeddedcluster.internal.kafka.wire.message.DescribeClientQuotasResponse;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +24,8 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +49,11 @@ class ShareConsumerTest {
                 records.forEach(record -> consumer.acknowledge(record, types.get((int) record.offset())));
                 assertThat(consumer.commitSync().values()).containsExactly(Optional.empty());
             }
+            brokers.cluster
+                    .await()
+                    .until(
+                            "the renewed record is released",
+                            () -> brokers.cluster.shareGroup(NAME).locks().isEmpty());
             TopicPartition state = new TopicPartition(TopicName.SHARE_GROUP_STATE, 0);
             await("only a snapshot is left")
                     .pollInterval(Duration.ofMillis(5))
@@ -71,6 +83,36 @@ class ShareConsumerTest {
                     RawMember other = brokers.member(NAME, "other")) {
                 assertThat(one.fetchNow()).isEmpty();
                 assertThat(other.fetchNow()).isEqualTo("SHARE_SESSION_LIMIT_REACHED");
+            }
+        }
+    }
+
+    @Test
+    void aMemberOverItsQuotaIsThrottledAndItsRecordsStayLocked() throws Exception {
+        try (ShareCluster brokers = new ShareCluster(Map.of())) {
+            brokers.create(NAME, Map.of());
+            brokers.produce(NAME, 100);
+            ClientQuotaEntity entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "me"));
+            brokers.admin
+                    .alterClientQuotas(List.of(new ClientQuotaAlteration(
+                            entity, List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 1.0)))))
+                    .all()
+                    .get();
+            await("the leader knows the quota")
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> !RawRequest.send(
+                                    brokers.leaderAddress(NAME),
+                                    ApiKey.DESCRIBE_CLIENT_QUOTAS,
+                                    1,
+                                    new DescribeClientQuotasRequest(),
+                                    DescribeClientQuotasResponse.TYPE)
+                            .entries()
+                            .isEmpty());
+            try (RawMember one = brokers.member(NAME, "one")) {
+                ShareFetchResponse response = one.send(request -> request);
+                assertThat(response.throttleTimeMs()).isPositive();
+                assertThat(response.responses()).isEmpty();
+                assertThat(brokers.cluster.shareGroup(NAME).lockOf(NAME, 0, 0)).isPresent();
             }
         }
     }

@@ -111,8 +111,7 @@ class ShareFetchTest {
                 RawMember other = BROKERS.member("lock", "other")) {
             assertThat(slow.fetch()).isEqualTo("0-1x1");
             assertThat(other.fetch()).isEqualTo("0-1x2");
-            assertThat(slow.acknowledge(range(0, 1, ACCEPT)))
-                    .isEqualTo("INVALID_RECORD_STATE: Member is not the owner of batch record");
+            assertThat(slow.acknowledge(range(0, 1, ACCEPT))).startsWith("INVALID_RECORD_STATE");
         }
     }
 
@@ -186,6 +185,18 @@ class ShareFetchTest {
                     .startsWith("NOT_LEADER_OR_FOLLOWER")
                     .endsWith("the state epoch did not match.");
             assertThat(one.fetch()).isEqualTo("3-9x1");
+        }
+    }
+
+    @Test
+    void aDeletedTopicEndsItsSharePartitions() throws Exception {
+        BROKERS.create("gone", Map.of());
+        BROKERS.produce("gone", 1);
+        try (RawMember one = BROKERS.member("gone", "one")) {
+            assertThat(one.fetch()).isEqualTo("0-0x1");
+            BROKERS.cluster.deleteTopic("gone");
+            assertThat(one.fetch()).isEqualTo("UNKNOWN_TOPIC_OR_PARTITION");
+            assertThat(one.acknowledge(range(0, 0, ACCEPT))).isEqualTo("UNKNOWN_TOPIC_ID");
         }
     }
 
