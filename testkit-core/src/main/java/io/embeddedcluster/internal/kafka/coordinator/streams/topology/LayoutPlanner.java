@@ -196,8 +196,13 @@ final class LayoutPlanner {
     private List<TopicInfo> missingInternalTopics() {
         SortedMap<String, TopicInfo> internal = new TreeMap<>();
         for (Subtopology part : parts) {
-            part.repartitionSourceTopics().forEach(topic -> internal.put(topic.name(), topic));
-            part.stateChangelogTopics().forEach(topic -> internal.put(topic.name(), topic));
+            for (List<TopicInfo> topics : List.of(part.repartitionSourceTopics(), part.stateChangelogTopics())) {
+                requireDistinct(Topology.names(topics).toList());
+                topics.forEach(topic -> requireDistinct(topic.topicConfigs().stream()
+                        .map(config -> config.key())
+                        .toList()));
+                topics.forEach(topic -> internal.put(topic.name(), topic));
+            }
         }
         if (internal.keySet().stream().anyMatch(name -> decided.getOrDefault(name, 0) < 1)) {
             throw unexpected();
@@ -211,6 +216,12 @@ final class LayoutPlanner {
         return internal.values().stream()
                 .filter(topic -> image.topic(topic.name()).isEmpty())
                 .toList();
+    }
+
+    private static void requireDistinct(List<String> names) {
+        if (new TreeSet<>(names).size() < names.size()) {
+            throw unexpected();
+        }
     }
 
     private Tasks tasks() {
@@ -234,7 +245,7 @@ final class LayoutPlanner {
         return new Stop(null, new ApiError(ErrorCode.STREAMS_INVALID_TOPOLOGY, message));
     }
 
-    /** Observed: broker 4.4 does not check indexes and negative counts, and fails when it uses them. */
+    /** Observed: broker 4.4 does not check indexes, negative counts and repeated names, and fails when it uses them. */
     private static Stop unexpected() {
         return new Stop(null, new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, null));
     }
