@@ -297,9 +297,9 @@ public final class PartitionLog implements LogView {
     public void truncateFullyAndStartAt(long offset) {
         long before = endOffset();
         segments.restartAt(offset);
+        startOffset = offset;
         files.forgetStartOffset();
         files.storeStartOffset(offset, () -> {});
-        startOffset = offset;
         flushes.resetTo(offset);
         cleaner.truncateTo(offset);
         epochs.clear();

@@ -80,6 +80,8 @@ final class SimulatedProducer {
         private int leaderEpoch;
         /** Whether it was sent before, and was refused or not answered. */
         private boolean isRetried;
+        /** How many later batches of its partition there are. */
+        private int successorCount;
 
         Batch(RecordBatch content) {
             this.content = content;
@@ -123,6 +125,7 @@ final class SimulatedProducer {
                 String value = client.random().nextInt(10) == 0 ? null : workload.nextValue();
                 builder.add(client.host().clock().wallMillis(), key, value);
             }
+            unacknowledged.forEach(earlier -> earlier.successorCount++);
             unacknowledged.add(new Batch(builder.build()));
         }
 
@@ -222,6 +225,13 @@ final class SimulatedProducer {
             }
             workload.count("produces refused or lost");
             if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER && batch.wasSentFirst) {
+                if (batch.successorCount >= IN_FLIGHT && !promises.isUncleanAllowed(partition)) {
+                    // Later batches were acknowledged while this response was missing, and a leader remembers only
+                    // five.
+                    unacknowledged.remove(batch);
+                    pump();
+                    return;
+                }
                 promises.producerRefused(partition, batch.sentTo, batch.leaderEpoch, batch.content);
                 if (promises.isUncleanAllowed(partition)) {
                     beginAnew();
