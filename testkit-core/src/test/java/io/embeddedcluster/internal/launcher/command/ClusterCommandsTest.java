@@ -213,7 +213,7 @@ class ClusterCommandsTest {
     void aShareGroupIsWaitedFor() {
         Properties properties = cluster.clientProperties();
         properties.setProperty("group.id", "packing");
-        cluster.createTopic(TopicSpec.of("parcels", 1, 1));
+        cluster.createTopic(TopicSpec.of("parcels", 1, 2));
         try (KafkaShareConsumer<String, String> consumer =
                 new KafkaShareConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("parcels"));

@@ -48,6 +48,7 @@ class RefusedCommandsTest {
             topic                               => topic (expected: topic <name>)
             topic nothing                       => there is no topic nothing
             group nobody                        => there is no group nobody
+            share-group nobody                  => there is no share group nobody
             records                             => records (expected: records <topic>)
             records nothing                     => there is no topic nothing
             journal 10                          => journal 10 (expected: journal)
