@@ -25,9 +25,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A node keeps its port from the start of its cluster to the end, and listens while it runs. */
 @Tag("portable")
+@Isolated("while another test starts a process, this process holds all sockets of the JVM, even closed ones")
 class PortsTest {
 
     private static final int ROUNDS = 10;
