@@ -120,10 +120,12 @@ public record GroupConfig(SortedMap<String, String> own, BrokerConfig broker) im
             synonyms.add(new ConfigEntry.Synonym(name, Objects.requireNonNull(own.get(name)), ConfigSource.GROUP));
         }
         String preset = definition.defaultText();
+        // observed: Kafka names its list of assignors as the source of the default assignor
+        String presetName = name.equals("streams.assignor.name") ? "group.streams.assignors" : name;
         synonyms.addAll(
                 preset == null
                         ? broker.synonyms(List.of("group." + name))
-                        : List.of(new ConfigEntry.Synonym(name, preset, ConfigSource.DEFAULT)));
+                        : List.of(new ConfigEntry.Synonym(presetName, preset, ConfigSource.DEFAULT)));
         ConfigEntry.Synonym first = synonyms.get(0);
         return new ConfigEntry(name, definition.type(), first.value(), first.source(), false, synonyms);
     }
