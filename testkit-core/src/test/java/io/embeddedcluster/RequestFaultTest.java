@@ -435,10 +435,13 @@ class RequestFaultTest {
     void aFaultEndsByItselfAfterItsTime(TestInfo test) throws Exception {
         String topic = topic(test);
         try (KafkaProducer<String, String> producer = producer(Map.of())) {
-            Fault refusal =
-                    produceTo(topic).answer(KafkaError.NOT_ENOUGH_REPLICAS).closeAfter(Duration.ofMillis(300));
-            send(producer, topic, "a");
-            assertThat(refusal.timesFired()).isPositive();
+            Fault refusal = produceTo(topic).answer(KafkaError.NOT_ENOUGH_REPLICAS);
+            Future<RecordMetadata> refused = producer.send(new ProducerRecord<>(topic, "a"));
+            await().until(() -> refusal.timesFired() > 0);
+
+            refusal.closeAfter(Duration.ofMillis(300));
+
+            refused.get(20, TimeUnit.SECONDS);
             assertThat(refusal.isActive()).isFalse();
             assertThat(cluster.faults().active()).isEmpty();
         }
