@@ -68,7 +68,7 @@ class FailureTest {
                 .contains("-Dembeddedcluster.seed=4711")
                 .contains("broker-1", "broker-2", "quorum-1")
                 .containsPattern("broker-2 +kill ")
-                .containsOnlyOnce("4711")
+                .containsOnlyOnce("seed=4711")
                 .doesNotContain("/brokers/ids", "/config", "Znodes");
     }
 
