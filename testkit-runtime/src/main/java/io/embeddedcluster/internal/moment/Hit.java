@@ -10,17 +10,9 @@ import io.embeddedcluster.world.Instance;
  * @param story what has happened, in one sentence
  * @param micros the time on the clock of the world
  * @param nanos the time as {@link System#nanoTime} has it
- * @param isAnswerWithheld whether the fault has come between a request that has changed something and its answer
  * @param isOfTheTest whether the fault loses a write that the test method itself has made
  */
-record Hit(
-        Hazard hazard,
-        Occurrence occurrence,
-        String story,
-        long micros,
-        long nanos,
-        boolean isAnswerWithheld,
-        boolean isOfTheTest) {
+record Hit(Hazard hazard, Occurrence occurrence, String story, long micros, long nanos, boolean isOfTheTest) {
 
     static Hit now(Hazard hazard, Occurrence occurrence, int call, Moments moments, TestStack test) {
         String story = (hazard.side() == Hazard.Side.BEFORE ? "just before " : "just after ")
@@ -36,9 +28,13 @@ record Hit(
                 story,
                 moments.members().get(0).engine().journal().nowMicros(),
                 System.nanoTime(),
-                !occurrence.isEffect() && hazard.side() == Hazard.Side.AFTER && occurrence.role() != RequestRole.READS,
                 hazard.traits().contains(Hazard.Trait.LOSES_SILENTLY)
                         && occurrence.instance().isEmpty()
                         && test.callsDirectly(occurrence.member().production().clientPackages()));
+    }
+
+    /** {@return whether the fault has come between a request that has changed something and its answer} */
+    boolean isAnswerWithheld() {
+        return !occurrence.isEffect() && hazard.side() == Hazard.Side.AFTER && occurrence.role() != RequestRole.READS;
     }
 }

@@ -40,7 +40,7 @@ record BrokerShares(EmbeddedNodes running) {
                 range.firstOffset(),
                 range.lastOffset(),
                 range.deliveryCount(),
-                range.state() == RecordState.ACKNOWLEDGED || range.state() == RecordState.ARCHIVED,
+                range.state().isFinal(),
                 range.state() == RecordState.ACQUIRED ? range.memberId() : "");
     }
 

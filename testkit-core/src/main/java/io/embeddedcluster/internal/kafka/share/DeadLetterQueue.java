@@ -86,7 +86,7 @@ public record DeadLetterQueue(ShareContext context, LeaderRequests leaders, Cons
                 fail("the name does not begin with " + prefix);
             } else if (topic != null) {
                 TopicConfig config = TopicConfig.of(topic.config(), context.config());
-                if (config.booleanValue("errors.deadletterqueue.group.enable")) {
+                if (config.booleanValue(ENABLE)) {
                     produce(topic, config.maxMessageBytes());
                 } else {
                     fail("the topic lacks " + ENABLE + "=true");
