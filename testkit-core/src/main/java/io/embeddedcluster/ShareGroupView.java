@@ -14,7 +14,7 @@ import java.util.Optional;
  * <p>Immutable. Threading: any thread.
  */
 public final class ShareGroupView {
-    /** A start offset or a lag that no broker can tell now. */
+    /** A start offset or a lag that no broker can report now. */
     public static final long UNKNOWN = SharePartitionState.UNKNOWN;
 
     private final KafkaEngine engine;
@@ -123,7 +123,7 @@ public final class ShareGroupView {
      * The progress of the group in one partition.
      *
      * @param startOffset the group has finished or skipped all earlier records. {@link #UNKNOWN} until the first fetch. Real brokers
-     *     tell the offset that they have stored, which can be behind
+     *     report the offset that they have stored, which can be behind
      * @param lag the number of offsets from the start offset on that are neither accepted nor archived. Records that a member holds count,
      *     and so do the markers that end transactions. {@link #UNKNOWN} if the partition has no leader now, or has records but no start offset
      */

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * The progress of a share group in one partition.
  *
- * @param startOffset the group has finished all earlier records; {@link #UNKNOWN} before the first fetch, or if no broker can tell
- * @param lag the number of offsets that the group has not finished; {@link #UNKNOWN} if no broker can tell
+ * @param startOffset the group has finished all earlier records; {@link #UNKNOWN} before the first fetch, or if no broker can report it
+ * @param lag the number of offsets that the group has not finished; {@link #UNKNOWN} if no broker can report it
  * @param ranges the records from the start offset on that the group has got, sorted; empty without {@link KafkaCapability#SHARE_LOCKS}
  */
 public record SharePartitionState(String topic, int partition, long startOffset, long lag, List<Range> ranges) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * One share group with its operations on one partition. Each list is sorted by the beginning of its operations.
  *
- * @param state as the brokers had it before the operations were read; empty if no broker could tell
+ * @param state as the brokers had it before the operations were read; empty if no broker could report it
  */
 record ShareReader(
         String group,

@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.kafka.coordinator.ShardContext;
 import java.util.Optional;
 
 /**
- * Tells a {@link GroupShard} how to make and to restore one kind of {@link SpecialGroup}.
+ * Makes and restores one kind of {@link SpecialGroup} for a {@link GroupShard}.
  *
  * @param <G> the class of the groups
  */

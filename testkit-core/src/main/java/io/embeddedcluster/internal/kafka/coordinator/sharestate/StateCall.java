@@ -86,7 +86,7 @@ public abstract class StateCall<Q extends WireMessage, R extends WireMessage> {
     abstract void carryOut(
             ShareStateShard shard, SharePartitionKey key, ShareState asked, Consumer<StateAnswer> answer);
 
-    /** Returns the response with these answers, and with these topics that have none. */
+    /** Returns the response with these answers, and with these topics without answers. */
     public abstract R response(Map<SharePartitionKey, StateAnswer> answers, List<Uuid> emptyTopics);
 
     /** Returns the answer in a response about one share-partition. */

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ShareFetch and ShareAcknowledge have in common.
+ * The common part of ShareFetch and ShareAcknowledge.
  *
  * @param acknowledgements the ranges for each partition that the request names; most lists are empty
  * @param mayRenew whether the request announces renewals

@@ -21,7 +21,7 @@ public record ShareMember(
     }
 
     /**
-     * The epoch and the partitions that the coordinator has told a member.
+     * The epoch and the partitions that the coordinator has sent to a member.
      *
      * @param previousEpoch the epoch that the member sends if it has missed an answer
      */

@@ -42,7 +42,7 @@ public final class StateOperations {
         this.broker = broker;
     }
 
-    /** Gives a state to the subscribed partitions that have none. If this fails, the next heartbeat tries again. */
+    /** Gives a state to each subscribed partition without a state. If this fails, the next heartbeat tries again. */
     void initializeMissing(Assignment subscribed) {
         KnownPartitions known = group.state().partitions();
         Assignment missing = subscribed.minus(known.initialized());
