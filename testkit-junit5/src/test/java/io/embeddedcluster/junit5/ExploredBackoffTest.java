@@ -10,17 +10,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** A sender that waits before it tries again is silent, while its consumers have nothing to read. */
+/** An application that has committed its input, and waits before it sends its output again, is silent while no consumer has anything to read. */
 @Timeout(300)
 @Tag("slow")
 class ExploredBackoffTest {
@@ -36,23 +36,26 @@ class ExploredBackoffTest {
                 .anyMatch(event -> event.getTestDescriptor().getDisplayName().contains("refuse-records"));
     }
 
-    @EmbeddedCluster(topics = @Topic(name = "orders"))
+    @EmbeddedCluster(topics = {@Topic(name = "carts"), @Topic(name = "orders")})
     static class BackoffTestCase {
 
-        @ExploreTest(seconds = 1, except = "lose-answer")
-        void test(World world, KafkaConsumer<String, String> shipper) {
+        @ExploreTest(
+                seconds = 1,
+                except = {"lose-answer", "OFFSET_COMMIT", "FETCH", "EFFECT"})
+        void test(
+                World world,
+                KafkaProducer<String, String> customer,
+                KafkaProducer<String, String> shop,
+                KafkaConsumer<String, String> consumer) {
             Effects<String> shipped = world.effects("shipped");
-            shipper.subscribe(List.of("orders"));
-            world.application("shop", 1, instance -> {
-                KafkaProducer<String, String> shop =
-                        new KafkaProducer<>(instance.properties(), new StringSerializer(), new StringSerializer());
-                place(shop);
-                return shop;
-            });
+            customer.send(new ProducerRecord<>("carts", "a coat"));
+            consumer.subscribe(List.of("carts", "orders"));
 
             world.await().until("the order is shipped", () -> {
-                shipper.poll(Duration.ofMillis(20)).forEach(order -> shipped.add(order.value()));
-                shipper.commitSync();
+                ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(20));
+                consumer.commitSync();
+                records.records("carts").forEach(cart -> place(shop));
+                records.records("orders").forEach(order -> shipped.add(order.value()));
                 return shipped.count() > 0;
             });
         }

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * Says whether a silent application can still have work after a fault. The servers know whether consumers have work. They do not know it of a
- * <em>source</em>, which sends without having received: after an error, a source can wait for any time before it tries again.
+ * client that writes: after an error, such a client can wait for any time before it tries again. A <em>source</em> writes without having received.
  *
  * <p>Threading: any thread.
  */
@@ -23,13 +23,14 @@ public final class Outlook implements Moments.Listener, AutoCloseable {
 
     private final Moments moments;
     private final boolean hasConsumers;
-    private final Set<String> sendingApplications = new HashSet<>();
+
     private final Set<String> receivingApplications = new HashSet<>();
 
     /** The clients outside of instances that have sent before any such client has received. */
     private final Set<String> earlyClients = new HashSet<>();
 
     private boolean hasClientReceived;
+    private boolean hasApplicationWritten;
     private Runnable removal = () -> {};
 
     private Outlook(Moments moments, boolean hasConsumers) {
@@ -53,15 +54,17 @@ public final class Outlook implements Moments.Listener, AutoCloseable {
         Optional<String> application = applicationOf(occurrence);
         if (occurrence.isReceipt()) {
             application.ifPresentOrElse(receivingApplications::add, () -> hasClientReceived = true);
-        } else if (occurrence.role() == RequestRole.SENDS && application.isPresent()) {
-            sendingApplications.add(application.get());
-        } else if (application.isEmpty()
-                && !occurrence.isEffect()
-                && !hasClientReceived
-                && earlyClients.size() < MOST_CLIENTS) {
+        } else if (application.isPresent() || hasClientReceived) {
+            hasApplicationWritten |= isWrite(occurrence);
+        } else if (!occurrence.isEffect() && earlyClients.size() < MOST_CLIENTS) {
             earlyClients.add(clientOf(occurrence));
         }
         return Optional.empty();
+    }
+
+    private static boolean isWrite(Occurrence occurrence) {
+        return !occurrence.isEffect()
+                && (occurrence.role() == RequestRole.SENDS || occurrence.role() == RequestRole.WRITES);
     }
 
     private static Optional<String> applicationOf(Occurrence occurrence) {
@@ -72,11 +75,11 @@ public final class Outlook implements Moments.Listener, AutoCloseable {
         return occurrence.who().orElse(occurrence.request().peer());
     }
 
-    /** {@return whether no message will come to a consumer any more, and no source has a reason to try again} Threading: no event loop. */
+    /** {@return whether no message will come to a consumer any more, and no client has a reason to try again} Threading: no event loop. */
     public boolean isSettled(Ambush fault) {
         Hit hit = fault.hit().orElseThrow();
         return moments.isDrained()
-                ? !mayHaveDisturbedSource(hit) || hasLostSilently(hit)
+                ? !mayHaveDisturbedWriter(hit) || hasLostSilently(hit)
                 : !hasConsumers && hasLostSilently(hit);
     }
 
@@ -87,13 +90,18 @@ public final class Outlook implements Moments.Listener, AutoCloseable {
                         .anyMatch(finding -> SILENT_LOSSES.contains(finding.name()));
     }
 
-    private synchronized boolean mayHaveDisturbedSource(Hit hit) {
+    private synchronized boolean mayHaveDisturbedWriter(Hit hit) {
         boolean reachesAllClients = Collections.disjoint(
                 hit.hazard().traits(), Set.of(Hazard.Trait.NEEDS_INSTANCE, Hazard.Trait.LEAVES_NO_TRACE));
-        return (reachesAllClients && !receivingApplications.containsAll(sendingApplications))
-                || applicationOf(hit.occurrence())
-                        .map(application -> !receivingApplications.contains(application))
-                        .orElseGet(() -> earlyClients.contains(clientOf(hit.occurrence())));
+        return isWrite(hit.occurrence())
+                || (reachesAllClients && hasApplicationWritten)
+                || isOfSource(hit.occurrence());
+    }
+
+    private boolean isOfSource(Occurrence occurrence) {
+        return applicationOf(occurrence)
+                .map(application -> !receivingApplications.contains(application))
+                .orElseGet(() -> earlyClients.contains(clientOf(occurrence)));
     }
 
     @Override
