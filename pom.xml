@@ -59,6 +59,10 @@
     <curator.version>5.9.0</curator.version>
     <jedis.version>7.5.3</jedis.version>
     <amqp.client.version>5.38.0</amqp.client.version>
+    <qpid.jms.version>2.7.0</qpid.jms.version>
+    <!-- The brokers that testkit-jms brings, and the clients of our own tests. -->
+    <artemis.version>2.57.0</artemis.version>
+    <activemq.version>6.3.3</activemq.version>
     <!-- What belongs together in Spring Boot 3.5; the profile has the next generation. -->
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.version>6.2.19</spring.version>
@@ -146,6 +150,21 @@
       <dependency>
         <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-rabbitmq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-jms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-jms-artemis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-jms-classic</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -658,6 +677,7 @@
       <modules>
         <module>build-support/testkit-test-support</module>
         <module>build-support/testkit-system</module>
+        <module>build-support/testkit-bundle</module>
         <module>build-support/testkit-toy</module>
         <module>testkit-bom</module>
         <module>testkit-junit5</module>
@@ -665,6 +685,9 @@
         <module>testkit-examples</module>
         <module>testkit-redis</module>
         <module>testkit-rabbitmq</module>
+        <module>testkit-jms-artemis</module>
+        <module>testkit-jms-classic</module>
+        <module>testkit-jms</module>
         <module>testkit-all</module>
       </modules>
       <build>

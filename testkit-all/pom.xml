@@ -32,6 +32,10 @@
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-rabbitmq</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-jms</artifactId>
+    </dependency>
     <!-- What these modules leave to the user. -->
     <dependency>
       <groupId>info.picocli</groupId>

@@ -49,6 +49,21 @@
         <artifactId>testkit-rabbitmq</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-jms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-jms-artemis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-jms-classic</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

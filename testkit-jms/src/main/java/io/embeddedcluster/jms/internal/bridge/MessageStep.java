@@ -1,0 +1,24 @@
+package io.embeddedcluster.jms.internal.bridge;
+
+/**
+ * One step of a message through a queue. A step of a transaction comes at its commit, and never after a rollback.
+ *
+ * @param message has fields only if it is {@link Kind#SENT}
+ * @param clientPort the port from which the broker sees the client's connection; 0 if the broker itself has taken the step
+ * @param reason why the broker has {@link Kind#REMOVED} the message, as the end of a sentence; otherwise empty
+ */
+public record MessageStep(
+        Kind kind, QueueName queue, StoredMessage message, int clientPort, boolean isTransacted, String reason) {
+
+    /** The kind of a step. */
+    public enum Kind {
+        /** The queue has the message. */
+        SENT,
+        /** A consumer gets the message. */
+        DELIVERED,
+        /** A consumer has finished the message. */
+        ACKNOWLEDGED,
+        /** The queue has given up the message, for example as a dead letter or because it has expired. */
+        REMOVED
+    }
+}
