@@ -70,6 +70,10 @@
     <spring.data.redis.version>3.5.13</spring.data.redis.version>
     <spring.lettuce.version>6.6.0.RELEASE</spring.lettuce.version>
     <spring.amqp.version>3.2.12</spring.amqp.version>
+    <spring.artemis.group>org.apache.activemq</spring.artemis.group>
+    <spring.artemis.version>2.40.0</spring.artemis.version>
+    <spring.activemq.client>activemq-client</spring.activemq.client>
+    <spring.activemq.version>6.1.8</spring.activemq.version>
     <spring.kafka.client.version>3.9.2</spring.kafka.client.version>
 
     <netty.version>4.1.140.Final</netty.version>
@@ -833,6 +837,9 @@
         <spring.data.redis.version>3.2.12</spring.data.redis.version>
         <spring.lettuce.version>6.3.2.RELEASE</spring.lettuce.version>
         <spring.amqp.version>3.1.8</spring.amqp.version>
+        <spring.artemis.version>2.31.2</spring.artemis.version>
+        <spring.activemq.client>activemq-client-jakarta</spring.activemq.client>
+        <spring.activemq.version>5.18.6</spring.activemq.version>
         <spring.kafka.client.version>3.7.2</spring.kafka.client.version>
       </properties>
     </profile>
@@ -845,6 +852,9 @@
         <spring.data.redis.version>4.2.0</spring.data.redis.version>
         <spring.lettuce.version>7.8.0.RELEASE</spring.lettuce.version>
         <spring.amqp.version>4.2.0</spring.amqp.version>
+        <spring.artemis.group>org.apache.artemis</spring.artemis.group>
+        <spring.artemis.version>2.57.0</spring.artemis.version>
+        <spring.activemq.version>6.3.3</spring.activemq.version>
         <spring.kafka.client.version>4.4.0</spring.kafka.client.version>
       </properties>
     </profile>
