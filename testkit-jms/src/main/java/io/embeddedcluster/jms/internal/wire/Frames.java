@@ -1,0 +1,76 @@
+package io.embeddedcluster.jms.internal.wire;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The bytes of one direction that have arrived and have not passed yet. It changes no byte. */
+final class Frames {
+
+    /** A larger frame passes as it comes. */
+    private static final int MOST_FRAME_BYTES = 128 << 20;
+
+    private final boolean isOfClient;
+    private ByteBuffer bytes = ByteBuffer.allocate(0);
+
+    Frames(boolean isOfClient) {
+        this.isOfClient = isOfClient;
+    }
+
+    /** Runs a step that reads frames, and returns the reason if they are malformed. */
+    static Optional<String> read(Runnable step) {
+        try {
+            step.run();
+            return Optional.empty();
+        } catch (IllegalArgumentException malformed) {
+            return Optional.of(String.valueOf(malformed.getMessage()));
+        } catch (BufferUnderflowException | IndexOutOfBoundsException truncated) {
+            return Optional.of("a frame ends too early");
+        }
+    }
+
+    /** {@return the next bytes of a frame, behind which its position then is} */
+    static ByteBuffer take(ByteBuffer frame, int countBytes) {
+        ByteBuffer part = frame.slice(frame.position(), countBytes);
+        frame.position(frame.position() + countBytes);
+        return part;
+    }
+
+    void add(ByteBuffer more) {
+        int countBytes = more.remaining();
+        if (!bytes.hasRemaining()) {
+            bytes = more.slice();
+            return;
+        }
+        if (bytes.capacity() - bytes.limit() < countBytes) {
+            bytes = ByteBuffer.allocate(2 * bytes.remaining() + countBytes)
+                    .put(bytes)
+                    .flip();
+        }
+        int end = bytes.limit();
+        bytes.limit(end + countBytes).put(end, more, more.position(), countBytes);
+    }
+
+    ByteBuffer waiting() {
+        return bytes.slice();
+    }
+
+    /** {@return the next frame, which stays here until {@link #take(int)}; null if it is not complete} */
+    @Nullable
+    ByteBuffer peek(Protocol protocol) {
+        long sizeBytes = bytes.hasRemaining() ? protocol.frameBytes(waiting(), isOfClient) : 0;
+        if (sizeBytes < 0 || sizeBytes > MOST_FRAME_BYTES || (sizeBytes == 0 && bytes.remaining() > MOST_FRAME_BYTES)) {
+            throw new IllegalArgumentException("a frame is larger than " + MOST_FRAME_BYTES + " bytes");
+        }
+        return sizeBytes == 0 || sizeBytes > bytes.remaining() ? null : bytes.slice(bytes.position(), (int) sizeBytes);
+    }
+
+    ByteBuffer take(int countBytes) {
+        return take(bytes, countBytes);
+    }
+
+    ByteBuffer takeAll() {
+        return take(bytes.remaining());
+    }
+}
