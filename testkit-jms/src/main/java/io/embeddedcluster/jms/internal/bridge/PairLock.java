@@ -1,29 +1,30 @@
 package io.embeddedcluster.jms.internal.bridge;
 
-import java.io.IOException;
+import java.util.concurrent.Future;
 
 /**
- * The lock that decides which broker of a replicated pair is active, as one broker sees it. Each call goes over a link.
+ * The lock that decides which broker of a replicated pair is active, as one broker sees it. Each question goes over a link. A result fails
+ * if the lock does not answer in time, and by then the broker has lost the lock and its clients. A killed broker gets no results.
  *
- * <p>Threading: any thread of the broker. The methods block, and throw {@code IOException} if the lock does not answer in time.
+ * <p>Threading: any thread of the broker; no method blocks.
  */
 public interface PairLock {
 
     /** Takes the lock if it is free, and returns whether this broker holds it. */
-    boolean tryLock() throws IOException;
+    Future<Boolean> tryLock();
 
-    /** {@return whether this broker holds the lock} */
-    boolean isHeld() throws IOException;
+    /** {@return whether this broker holds the lock at this moment} */
+    boolean isHeld();
 
     /** Frees the lock if this broker holds it. */
-    void unlock() throws IOException;
+    void unlock();
 
     /** {@return the number that says which broker has the newest data} */
-    long sequence() throws IOException;
+    Future<Long> sequence();
 
-    /** Sets the {@link #sequence}. */
-    void setSequence(long value) throws IOException;
+    /** Sets the {@link #sequence}, and returns whether this has succeeded. Only the holder of the lock can set it. */
+    Future<Boolean> setSequence(long value);
 
-    /** Adds a listener that runs when this broker can no longer be sure of the lock. */
+    /** Sets the listener that runs when this broker loses the lock without an {@link #unlock}. The listener must not block. */
     void whenLost(Runnable listener);
 }
