@@ -36,6 +36,9 @@ public interface Broker {
      */
     void freeze();
 
+    /** Runs the copy of the folder of a frozen broker, and meanwhile keeps the broker from moving data between files. */
+    void hold(Runnable copy) throws Exception;
+
     /** Stops the library in order, and closes its files and ports. It also follows a start that has failed. */
     void stop() throws Exception;
 

@@ -14,4 +14,7 @@ public interface BrokerListener {
 
     /** A message has taken a step. The broker calls this before it answers the client, or sends the message to the client. */
     void step(MessageStep step);
+
+    /** A queue or a subscription has ended, with all its messages. */
+    void deleted(QueueName queue);
 }

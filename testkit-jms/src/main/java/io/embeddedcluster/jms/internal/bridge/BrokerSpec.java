@@ -11,15 +11,22 @@ import java.util.Optional;
  *
  * @param advertisedPort the port of the broker's node, which the broker names to clients and to its partner
  * @param queues the durable queues that exist before the broker serves
+ * @param topics the topics that exist before the broker serves
  * @param settings the settings of the broker, by the library's own names; the adapter refuses a name that it does not know
  * @param pair empty unless the broker replicates
  */
 public record BrokerSpec(
-        String name, int advertisedPort, List<String> queues, Map<String, String> settings, Optional<Pair> pair) {
+        String name,
+        int advertisedPort,
+        List<String> queues,
+        List<String> topics,
+        Map<String, String> settings,
+        Optional<Pair> pair) {
 
     /** Copies the collections. */
     public BrokerSpec {
         queues = List.copyOf(queues);
+        topics = List.copyOf(topics);
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
     }
 

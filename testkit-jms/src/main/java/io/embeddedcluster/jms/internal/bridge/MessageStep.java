@@ -3,18 +3,27 @@ package io.embeddedcluster.jms.internal.bridge;
 /**
  * One step of a message through a queue. A step of a transaction comes at its commit, and never after a rollback.
  *
- * @param message has fields only if it is {@link Kind#SENT}
+ * @param message complete only if it is {@link Kind#SENT}; otherwise only its id counts
  * @param clientPort the port from which the broker sees the client's connection; 0 if the broker itself has taken the step
+ * @param lane for a send, the messages that keep their order: producer, priority and persistence; empty if the broker promises no order.
+ *     For a delivery, the consumer
  * @param reason why the broker has {@link Kind#REMOVED} the message, as the end of a sentence; otherwise empty
  */
 public record MessageStep(
-        Kind kind, QueueName queue, StoredMessage message, int clientPort, boolean isTransacted, String reason) {
+        Kind kind,
+        QueueName queue,
+        StoredMessage message,
+        int clientPort,
+        String lane,
+        boolean isRedelivered,
+        boolean isTransacted,
+        String reason) {
 
     /** The kind of a step. */
     public enum Kind {
-        /** The queue has the message. */
+        /** The queue gets the message. No consumer has it yet. */
         SENT,
-        /** A consumer gets the message. */
+        /** A consumer, not a browser, gets the message. */
         DELIVERED,
         /** A consumer has finished the message. */
         ACKNOWLEDGED,

@@ -1,0 +1,188 @@
+package io.embeddedcluster.jms.internal.library;
+
+import io.embeddedcluster.jms.internal.bridge.Broker;
+import io.embeddedcluster.jms.internal.bridge.BrokerListener;
+import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
+import io.embeddedcluster.jms.internal.bridge.LibraryLog;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Defines the classes of a library and of its adapter. They see only the JDK and the bridge, and never the user's client.
+ *
+ * <p>One loader serves all clusters of the JVM, because loading is most of a first start. While no cluster runs, nothing holds the loader.
+ *
+ * <p>Threading: any thread.
+ */
+final class LibraryLoader extends ClassLoader implements LibraryLog {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.embeddedcluster.jms.broker");
+    private static final String INTERNAL = "io.embeddedcluster.jms.internal.";
+    private static final String LOG_SERVICE = "META-INF/services/org.slf4j.spi.SLF4JServiceProvider";
+    private static final ClassLoader TESTKIT = LibraryLoader.class.getClassLoader();
+    private static final Map<String, WeakReference<LibraryLoader>> LOADERS = new HashMap<>();
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final Library library;
+    private final Jars jars;
+    private final Object users = new Object();
+    private int userCount;
+    private volatile @Nullable Broker latest;
+
+    private LibraryLoader(Library library, Jars jars) {
+        super("embedded-jms-" + library.name().toLowerCase(Locale.ROOT), getPlatformClassLoader());
+        this.library = library;
+        this.jars = jars;
+    }
+
+    /** {@return the loader of a library, which the caller must {@link #release}} */
+    static LibraryLoader acquire(Library library, Optional<Path> home) throws IOException {
+        String key = library + home.map(Path::toString).orElse("");
+        LibraryLoader loader;
+        synchronized (LOADERS) {
+            WeakReference<LibraryLoader> known = LOADERS.get(key);
+            loader = known == null ? null : known.get();
+            if (loader == null) {
+                loader = new LibraryLoader(
+                        library, home.isPresent() ? library.readHome(home.get()) : library.readBundle(TESTKIT));
+                LOADERS.put(key, new WeakReference<>(loader));
+            }
+        }
+        synchronized (loader.users) {
+            loader.userCount++;
+        }
+        return loader;
+    }
+
+    /** Ends the shared threads of the library if the caller was its last user. A new user waits for this. */
+    void release() throws Exception {
+        synchronized (users) {
+            Broker stopped = latest;
+            if (--userCount == 0 && stopped != null) {
+                latest = null;
+                stopped.releaseSharedThreads();
+            }
+        }
+    }
+
+    String version() {
+        return library.version(jars).orElseThrow();
+    }
+
+    /** {@return a broker that does not run yet} */
+    Broker newBroker(BrokerSpec spec, Path folder, BrokerListener listener) throws ReflectiveOperationException {
+        Broker broker = loadClass(INTERNAL + library.adapter())
+                .asSubclass(Broker.class)
+                .getConstructor(BrokerSpec.class, Path.class, BrokerListener.class)
+                .newInstance(spec, folder, listener);
+        latest = broker;
+        return broker;
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        if (name.startsWith(INTERNAL + "bridge.")) {
+            return TESTKIT.loadClass(name);
+        }
+        String file = name.replace('.', '/') + ".class";
+        List<byte[]> found = name.startsWith(INTERNAL) ? ownFile(file) : jars.read(file);
+        if (found.isEmpty()) {
+            throw new ClassNotFoundException(name);
+        }
+        byte[] code = found.get(0);
+        return defineClass(name, code, 0, code.length);
+    }
+
+    private static List<byte[]> ownFile(String name) {
+        try (InputStream contents = TESTKIT.getResourceAsStream(name)) {
+            return contents == null ? List.of() : List.of(contents.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    protected @Nullable URL findResource(String name) {
+        Enumeration<URL> all = findResources(name);
+        return all.hasMoreElements() ? all.nextElement() : null;
+    }
+
+    @Override
+    protected Enumeration<URL> findResources(String name) {
+        List<byte[]> found = name.equals(LOG_SERVICE)
+                ? List.of((INTERNAL + "adapter.BrokerLogs").getBytes(StandardCharsets.UTF_8))
+                : jars.read(name);
+        return Collections.enumeration(
+                found.stream().map(contents -> url(name, contents)).toList());
+    }
+
+    @SuppressWarnings("deprecation") // JDK 17 has no other way to give a URL its handler.
+    private URL url(String name, byte[] contents) {
+        try {
+            return new URL(getName(), "", -1, "/" + name, new Resource(contents));
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public boolean isOn(boolean isDetail) {
+        return isDetail ? LOGGER.isTraceEnabled() : LOGGER.isDebugEnabled();
+    }
+
+    @Override
+    public void write(boolean isDetail, String line, Optional<Throwable> cause) {
+        if (isDetail) {
+            LOGGER.trace(line, cause.orElse(null));
+        } else {
+            LOGGER.debug(line, cause.orElse(null));
+        }
+    }
+
+    /** Opens the URL of one file in memory. */
+    private static final class Resource extends URLStreamHandler {
+
+        private final byte[] contents;
+
+        Resource(byte[] contents) {
+            this.contents = contents;
+        }
+
+        @Override
+        protected URLConnection openConnection(URL address) {
+            return new URLConnection(address) {
+                @Override
+                public void connect() {
+                    // The contents are at hand.
+                }
+
+                @Override
+                public InputStream getInputStream() {
+                    return new ByteArrayInputStream(contents);
+                }
+            };
+        }
+    }
+}
