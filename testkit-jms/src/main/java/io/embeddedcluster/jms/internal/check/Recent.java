@@ -1,0 +1,32 @@
+package io.embeddedcluster.jms.internal.check;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A map that forgets its oldest entries. Threading: one thread at a time. */
+final class Recent<K, V> {
+
+    private static final int MOST_ENTRIES = 10_000;
+
+    private final Map<K, V> entries = new LinkedHashMap<>();
+
+    /** {@return the earlier value of the key} */
+    Optional<V> put(K key, V value) {
+        V earlier = entries.remove(key);
+        entries.put(key, value);
+        if (entries.size() > MOST_ENTRIES) {
+            entries.remove(entries.keySet().iterator().next());
+        }
+        return Optional.ofNullable(earlier);
+    }
+
+    Optional<V> get(K key) {
+        return Optional.ofNullable(entries.get(key));
+    }
+
+    Stream<V> values() {
+        return entries.values().stream();
+    }
+}

@@ -1,0 +1,201 @@
+package io.embeddedcluster.jms.internal.engine;
+
+import io.embeddedcluster.internal.engine.live.JoinedStreams;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeProgram;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.jms.internal.bridge.BrokerListener;
+import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
+import io.embeddedcluster.jms.internal.bridge.MessageStep;
+import io.embeddedcluster.jms.internal.bridge.QueueName;
+import io.embeddedcluster.jms.internal.check.Term;
+import io.embeddedcluster.jms.internal.library.LibraryBroker;
+import io.embeddedcluster.jms.internal.pair.PairMember;
+import io.embeddedcluster.jms.internal.wire.RelayedConnection;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The node in front of one run of a broker. It passes the connections of clients on while the broker is active, and resets them otherwise.
+ *
+ * <p>Threading: the event loop of the node. The threads of the broker call the methods of {@link BrokerListener}.
+ */
+final class BrokerNode implements NodeProgram, BrokerListener {
+
+    /**
+     * What stays the same for all runs of a broker.
+     *
+     * @param number 1 for the first broker
+     * @param partner empty unless the broker replicates
+     */
+    record Seat(int number, LibraryBroker broker, ClusterPlan plan, Optional<Partner> partner) {}
+
+    /** @param programPort the port of the own node at which the broker reaches its partner */
+    record Partner(NodeName name, int port, int programPort) {}
+
+    private final Host host;
+    private final Seat seat;
+    private final JmsHistory history;
+    private final Optional<PairMember> member;
+    private final Map<Stream, RelayedConnection> clients = new LinkedHashMap<>();
+    private volatile Term term;
+    private volatile boolean isBooting = true;
+    private boolean isBackup;
+
+    /** 0 unless the broker is active. */
+    private int innerPort;
+
+    BrokerNode(Host host, Seat seat, JmsHistory history) {
+        this.host = host;
+        this.seat = seat;
+        this.history = history;
+        this.term = newTerm();
+        this.member = seat.partner().map(partner -> new PairMember(host, () -> resign("lost the lock")));
+    }
+
+    private Term newTerm() {
+        return new Term(host.name().value(), history.operations);
+    }
+
+    @Override
+    public void start() {
+        host.network().listen(this::accept);
+        seat.partner().ifPresent(partner -> member.orElseThrow().start(partner.name(), partner.programPort()));
+        Optional<BrokerSpec.Pair> pair = seat.partner()
+                .map(partner -> new BrokerSpec.Pair(
+                        seat.number() == 1, partner.port(), partner.programPort(), member.orElseThrow()));
+        seat.broker()
+                .start(
+                        new BrokerSpec(
+                                host.name().value(),
+                                host.network().port(),
+                                seat.plan().queues(),
+                                seat.plan().topics(),
+                                seat.plan().config(),
+                                pair),
+                        this);
+    }
+
+    private StreamHandler accept(Stream stream) {
+        int port = innerPort;
+        Function<StreamHandler, Stream> toBroker = handler -> host.network().connect(LiveNodes.ADDRESS, port, handler);
+        if (!isActive()) {
+            stream.reset();
+            return new Refused();
+        }
+        if (stream.isInternal()) {
+            return JoinedStreams.join(stream, toBroker);
+        }
+        RelayedConnection client = new RelayedConnection(host, stream, toBroker, term.admit(stream.peer()));
+        clients.keySet().removeIf(earlier -> !earlier.isOpen());
+        clients.put(stream, client);
+        return client;
+    }
+
+    /** {@return whether the node had a connection of this peer} */
+    boolean disconnect(String peer) {
+        List<Stream> streams = clients.keySet().stream()
+                .filter(stream -> stream.peer().equals(peer))
+                .toList();
+        streams.stream().map(clients::remove).forEach(RelayedConnection::reset);
+        return !streams.isEmpty();
+    }
+
+    boolean isActive() {
+        return innerPort != 0 && member.map(PairMember::isHeld).orElse(true);
+    }
+
+    /** {@return whether the broker can take over without a loss} */
+    boolean isBackup() {
+        return isBackup;
+    }
+
+    /** {@return the term of the broker; empty unless the broker is active} */
+    Optional<Term> term() {
+        return Optional.of(term).filter(any -> isActive());
+    }
+
+    @Override
+    public boolean isBooting() {
+        return isBooting;
+    }
+
+    @Override
+    public void activated(int port) {
+        host.execute(() -> {
+            resign("has started again");
+            term = newTerm();
+            innerPort = port;
+            isBackup = false;
+            isBooting = false;
+            host.journal().record("broker-active", "");
+        });
+    }
+
+    @Override
+    public void waiting(boolean canTakeOver) {
+        host.execute(() -> {
+            boolean isNews = innerPort != 0 || isBackup != canTakeOver;
+            resign("has stopped serving");
+            isBackup = canTakeOver;
+            isBooting = false;
+            if (isNews) {
+                host.journal().record(canTakeOver ? "broker-backup" : "broker-waiting", "");
+            }
+        });
+    }
+
+    private void resign(String how) {
+        term.end(how);
+        innerPort = 0;
+        List.copyOf(clients.values()).forEach(RelayedConnection::reset);
+        clients.clear();
+    }
+
+    @Override
+    public void failed(Throwable reason) {
+        host.execute(() -> {
+            resign("has failed");
+            host.defect(reason);
+        });
+    }
+
+    @Override
+    public void step(MessageStep step) {
+        history.ledger.step(term, step);
+    }
+
+    @Override
+    public void deleted(QueueName queue) {
+        history.ledger.deleted(term, queue);
+    }
+
+    @Override
+    public void shutdown(Runnable done) {
+        term.end("was shut down");
+        innerPort = 0;
+        seat.broker().stop(() -> host.execute(done));
+    }
+
+    @Override
+    public void ended() {
+        seat.broker().kill();
+        term.end("was killed");
+        clients.values().forEach(RelayedConnection::ended);
+    }
+
+    private record Refused() implements StreamHandler {
+        @Override
+        public void onBytes(ByteBuffer bytes) {}
+
+        @Override
+        public void onClosed(String reason) {}
+    }
+}
