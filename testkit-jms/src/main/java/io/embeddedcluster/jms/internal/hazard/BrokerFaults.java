@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +32,21 @@ public final class BrokerFaults extends FaultInjector {
         this.nodes = nodes;
     }
 
+    private List<ClusterNode> brokers() {
+        return nodes.get().subList(0, engine.plan().brokerCount());
+    }
+
+    @Override
+    protected Production production() {
+        return new JmsProduction(engine, this::brokers);
+    }
+
     @Override
     protected ChaosTarget newTarget() {
         return new ChaosTarget(engine, active, this, nodes) {
             @Override
             protected List<ClusterNode> candidates() {
-                return nodes.get().subList(0, engine.plan().brokerCount());
+                return brokers();
             }
 
             @Override
