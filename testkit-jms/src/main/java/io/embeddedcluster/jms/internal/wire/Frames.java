@@ -2,6 +2,7 @@ package io.embeddedcluster.jms.internal.wire;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,16 @@ final class Frames {
         ByteBuffer part = frame.slice(frame.position(), countBytes);
         frame.position(frame.position() + countBytes);
         return part;
+    }
+
+    /** {@return the next bytes of a frame as UTF-8} */
+    static String text(ByteBuffer frame, int countBytes) {
+        return StandardCharsets.UTF_8.decode(take(frame, countBytes)).toString();
+    }
+
+    /** {@return the size of a frame that begins with the size of its rest, as {@link Protocol#frameBytes} does} */
+    static long withSizePrefix(ByteBuffer waiting) {
+        return waiting.remaining() < Integer.BYTES ? 0 : Integer.BYTES + Integer.toUnsignedLong(waiting.getInt(0));
     }
 
     void add(ByteBuffer more) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.jms.internal.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,24 @@ interface Protocol {
         String text = StandardCharsets.ISO_8859_1
                 .decode(greeting.slice(0, GREETING_BYTES))
                 .toString();
-        throw new IllegalArgumentException("unknown protocol " + text);
+        if (text.startsWith(Core.GREETING)) {
+            return new Core();
+        }
+        if (text.startsWith(Amqp.GREETING)) {
+            return new Amqp();
+        }
+        if (text.endsWith(OpenWire.GREETING)) {
+            return new OpenWire();
+        }
+        if (text.startsWith("CONNECT") || text.startsWith("STOMP")) {
+            return new Stomp();
+        }
+        throw new IllegalArgumentException("unknown protocol");
+    }
+
+    /** {@return a client id, or an empty string if a client has made it up} */
+    static String unlessGenerated(String clientId) {
+        return clientId.startsWith("ID:") ? "" : clientId;
     }
 
     /** {@return the size of the frame with which the waiting bytes begin, or 0 if more bytes must come to tell} */
@@ -29,18 +47,17 @@ interface Protocol {
     Request request(ByteBuffer frame);
 
     /**
-     * Returns frames for the broker that change nothing, and whose answer shows that the broker has served the last request, which wants no answer. Returns null
-     * if the connection permits no such frames.
+     * Returns what the broker gets in place of a request that wants no answer: the request, and a probe. The probe changes nothing, and its answer shows that the
+     * broker has served the request. Returns nothing if the connection permits no probe.
      */
-    @Nullable
-    ByteBuffer probe(Request request);
+    List<ByteBuffer> withProbe(Request request, ByteBuffer frame);
 
     /** {@return the meaning of a frame of the broker} */
     Reply reply(ByteBuffer frame);
 
-    /** {@return frames for the broker that end the probe whose answer has just come, or null if there are none} */
-    default @Nullable ByteBuffer endOfProbe() {
-        return null;
+    /** {@return frames for the broker that end the probe whose answer has just come} */
+    default List<ByteBuffer> endOfProbe() {
+        return List.of();
     }
 
     /** {@return the name that the client has given itself, or an empty string} */

@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.passage.Passage;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -267,20 +267,24 @@ public final class RelayedConnection implements StreamHandler {
                 }
                 steps.add(() -> receipts.passes(request));
             }
-            steps.add(() -> broker.send(frame));
-            if (request != null && !request.wantsAnswer && hasRules()) {
-                steps.add(() -> probe(known, request));
-            }
+            steps.add(() -> {
+                if (request != null && !request.wantsAnswer && hasRules()) {
+                    probe(known, request, frame);
+                } else {
+                    broker.send(frame);
+                }
+            });
         }
 
         /** A rule can also decide about the end of a request that has no answer, such as an acknowledgement. */
-        private void probe(Protocol known, Request request) {
-            ByteBuffer probe = known.probe(request);
-            if (probe == null) {
+        private void probe(Protocol known, Request request, ByteBuffer frame) {
+            List<ByteBuffer> probed = known.withProbe(request, frame);
+            if (probed.isEmpty()) {
+                broker.send(frame);
                 replies.steps.add(() -> release(request));
                 replies.advance();
             } else {
-                broker.send(probe);
+                broker.send(probed.toArray(ByteBuffer[]::new));
             }
         }
     }
@@ -322,7 +326,7 @@ public final class RelayedConnection implements StreamHandler {
             steps.add(
                     reply.isForClient()
                             ? () -> pass(reply, frame)
-                            : () -> Optional.ofNullable(known.endOfProbe()).ifPresent(broker::send));
+                            : () -> known.endOfProbe().forEach(broker::send));
         }
 
         private void pass(Reply reply, ByteBuffer frame) {

@@ -31,8 +31,8 @@ record Reply(
         return new Reply(List.of(), false, source, messageId, true);
     }
 
-    /** @param served the request that the broker has served before the probe, or null for a further frame of the probe */
-    static Reply ofProbe(@Nullable Request served) {
-        return new Reply(served == null ? List.of() : List.of(served), false, null, "", false);
+    /** @param served the requests that the broker has served before the probe */
+    static Reply ofProbe(List<Request> served) {
+        return new Reply(served, false, null, "", false);
     }
 }
