@@ -1,0 +1,149 @@
+package io.embeddedcluster.jms.internal.artemis;
+
+import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import org.apache.activemq.artemis.api.core.JsonUtil;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.core.config.ClusterConnectionConfiguration;
+import org.apache.activemq.artemis.core.config.Configuration;
+import org.apache.activemq.artemis.core.config.CoreAddressConfiguration;
+import org.apache.activemq.artemis.core.config.ha.DistributedLockManagerConfiguration;
+import org.apache.activemq.artemis.core.config.ha.ReplicationBackupPolicyConfiguration;
+import org.apache.activemq.artemis.core.config.ha.ReplicationPrimaryPolicyConfiguration;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.JournalType;
+import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
+import org.apache.activemq.artemis.json.JsonArray;
+
+/**
+ * The configuration of a broker. It is that of a broker from {@code artemis create}, with small files and a fast detection of failures
+ * between the brokers. The user's settings are broker properties.
+ */
+final class ArtemisConfiguration {
+
+    static final String ACCEPTOR = "artemis";
+    static final String DEAD_LETTERS = "DLQ";
+    static final String EXPIRED = "ExpiryQueue";
+
+    private static final String ACCEPTOR_ADDRESS =
+            "tcp://127.0.0.1:0?protocols=CORE,AMQP,STOMP,OPENWIRE;useEpoll=false;useKQueue=false;remotingThreads=3;quietPeriod=0;"
+                    + "amqpDuplicateDetection=true;supportAdvisory=false;suppressInternalManagementObjects=false";
+
+    /** The properties that would open a path beside the links, or move the data out of the folder. */
+    private static final Pattern OF_THE_TESTKIT = Pattern.compile(
+            "(?i)name|.*Directory|brokerInstance|persistenceEnabled|journalType|securityEnabled|JMX.*|networkCheck.*|(HAPolicy|store|cluster"
+                    + "|connector|bridge|federation|discoveryGroup|broadcastGroup)\\w*Configurations?\\b.*|AMQPConnection.*|lockCoordinator.*"
+                    + "|acceptorConfigurations(?!\\.artemis\\.(extraP|p)arams\\.(?!host$|port$|ssl|protocols$)).*");
+
+    private static final int JOURNAL_FILE_BYTES = 1 << 20;
+    private static final long PARTNER_TIME_TO_LIVE_MILLIS = 2_000;
+    private static final long PARTNER_PING_MILLIS = 500;
+    private static final long PARTNER_CALL_MILLIS = 5_000;
+    private static final long PARTNER_RETRY_MILLIS = 100;
+
+    private ArtemisConfiguration() {}
+
+    /**
+     * Returns a new configuration.
+     *
+     * @throws IllegalArgumentException if a setting cannot act
+     */
+    static Configuration of(BrokerSpec spec, Path folder) throws Exception {
+        ConfigurationImpl configuration = new ConfigurationImpl();
+        configuration.setBrokerInstance(folder.toFile());
+        configuration
+                .setName(spec.name())
+                .setSecurityEnabled(false)
+                .setJMXManagementEnabled(false)
+                .setCriticalAnalyzer(false)
+                .setConfigurationFileRefreshPeriod(-1)
+                .setMaxDiskUsage(-1)
+                .setJournalType(JournalType.NIO)
+                // Only a power loss could show a missing sync. The broker still writes before it answers.
+                .setJournalDatasync(false)
+                .setJournalFileSize(JOURNAL_FILE_BYTES)
+                .setJournalPoolFiles(2)
+                .addAcceptorConfiguration(ACCEPTOR, ACCEPTOR_ADDRESS)
+                .addAddressSetting(
+                        "#",
+                        new AddressSettings()
+                                .setDeadLetterAddress(SimpleString.of(DEAD_LETTERS))
+                                .setExpiryAddress(SimpleString.of(EXPIRED)));
+        List.of(DEAD_LETTERS, EXPIRED).forEach(name -> configuration.addQueueConfiguration(queue(name)));
+        if (spec.pair().isPresent()) {
+            replicate(configuration, spec.advertisedPort(), spec.pair().get());
+        }
+        apply(spec.settings(), configuration);
+        spec.queues().forEach(name -> configuration.addQueueConfiguration(queue(name)));
+        spec.topics()
+                .forEach(name -> configuration.addAddressConfiguration(
+                        new CoreAddressConfiguration().setName(name).addRoutingType(RoutingType.MULTICAST)));
+        return configuration;
+    }
+
+    static QueueConfiguration queue(String name) {
+        return QueueConfiguration.of(name).setRoutingType(RoutingType.ANYCAST).setDurable(true);
+    }
+
+    private static void replicate(Configuration configuration, int ownPort, BrokerSpec.Pair pair) throws Exception {
+        configuration
+                .addConnectorConfiguration("own", "tcp://127.0.0.1:" + ownPort)
+                .addConnectorConfiguration("partner", "tcp://127.0.0.1:" + pair.partnerAdvertisedPort())
+                .addClusterConfiguration(new ClusterConnectionConfiguration()
+                        .setName("pair")
+                        .setConnectorName("own")
+                        .setStaticConnectors(List.of("partner"))
+                        .setConnectionTTL(PARTNER_TIME_TO_LIVE_MILLIS)
+                        .setClientFailureCheckPeriod(PARTNER_PING_MILLIS)
+                        .setCallTimeout(PARTNER_CALL_MILLIS)
+                        .setRetryInterval(PARTNER_RETRY_MILLIS))
+                .setConnectionTtlCheckInterval(PARTNER_PING_MILLIS);
+        DistributedLockManagerConfiguration lock = new DistributedLockManagerConfiguration(
+                LinkedLock.class.getName(), Map.of(LinkedLock.PARTNER, String.valueOf(pair.partnerAdvertisedPort())));
+        if (pair.isPrimary()) {
+            ReplicationPrimaryPolicyConfiguration primary = ReplicationPrimaryPolicyConfiguration.withDefault()
+                    .setDistributedManagerConfiguration(lock)
+                    .setMaxSavedReplicatedJournalsSize(0);
+            primary.setRetryReplicationWait(PARTNER_RETRY_MILLIS);
+            // A primary with an empty folder then still belongs to the pair, and copies its partner.
+            primary.setCoordinationId("embedded.pair.00");
+            configuration.setHAPolicyConfiguration(primary);
+        } else {
+            configuration.setHAPolicyConfiguration(ReplicationBackupPolicyConfiguration.withDefault()
+                    .setDistributedManagerConfiguration(lock)
+                    .setMaxSavedReplicatedJournalsSize(0)
+                    .setRetryReplicationWait(PARTNER_RETRY_MILLIS));
+        }
+    }
+
+    private static void apply(Map<String, String> settings, ConfigurationImpl configuration) throws Exception {
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            if (OF_THE_TESTKIT.matcher(setting.getKey()).matches()) {
+                throw new IllegalArgumentException(
+                        setting + " (expected: a property that the testkit does not need for itself)");
+            }
+        }
+        if (settings.isEmpty()) {
+            return;
+        }
+        Properties properties = new ConfigurationImpl.InsertionOrderedProperties();
+        settings.forEach(properties::put);
+        configuration.parsePrefixedProperties(configuration, "test", properties, null);
+        // The library throws nothing for a wrong property, and notes it in its status.
+        JsonArray errors = JsonUtil.readJsonObject(configuration.getStatus())
+                .getJsonObject("properties")
+                .getJsonObject("test")
+                .getJsonArray("errors");
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(errors.getJsonObject(0).getString("value")
+                    + " (expected: a broker property of Artemis, such as addressSettings.#.maxDeliveryAttempts=3): "
+                    + errors.getJsonObject(0).getString("reason"));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.embeddedcluster.jms.internal.artemis;
+
+import io.embeddedcluster.jms.internal.bridge.BrokerListener;
+import io.embeddedcluster.jms.internal.bridge.StoredMessage;
+import java.io.File;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.apache.activemq.artemis.core.config.Configuration;
+import org.apache.activemq.artemis.core.remoting.server.RemotingService;
+import org.apache.activemq.artemis.core.server.ActivateCallback;
+import org.apache.activemq.artemis.core.server.MessageReference;
+import org.apache.activemq.artemis.core.server.NodeManager;
+import org.apache.activemq.artemis.core.server.Queue;
+import org.apache.activemq.artemis.core.server.cluster.BackupManager;
+import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
+import org.apache.activemq.artemis.core.server.impl.FileLockNodeManager;
+import org.apache.activemq.artemis.spi.core.remoting.Acceptor;
+import org.apache.activemq.artemis.utils.collections.LinkedListIterator;
+
+/** The library's server. It holds no lock on a file, because Windows could not copy such a file. Threading: any thread. */
+final class ArtemisServer extends ActiveMQServerImpl {
+
+    private final StepPlugin steps;
+
+    ArtemisServer(Configuration configuration, BrokerListener listener) {
+        super(configuration);
+        steps = new StepPlugin(this, listener);
+        registerBrokerPlugin(steps);
+    }
+
+    /** {@return the messages that no consumer has finished, oldest first} */
+    List<StoredMessage> messages(Queue queue) {
+        Map<Long, StoredMessage> byId = new TreeMap<>();
+        Consumer<MessageReference> add = reference -> byId.computeIfAbsent(
+                reference.getMessageID(), id -> ArtemisMessages.read(reference.getMessage(), queue));
+        Runnable addHeld = () -> {
+            queue.getDeliveringMessages().values().forEach(held -> held.forEach(add));
+            steps.inTransactions(queue).forEach(add);
+        };
+        // A message can move meanwhile: from the schedule or a consumer into the queue, and from there to a consumer.
+        addHeld.run();
+        queue.getScheduledMessages().forEach(add);
+        queue.flushExecutor();
+        try (LinkedListIterator<MessageReference> ready = queue.browserIterator()) {
+            ready.forEachRemaining(add);
+        }
+        addHeld.run();
+        return List.copyOf(byId.values());
+    }
+
+    /** {@return the port at which the server serves clients now} */
+    OptionalInt port() {
+        RemotingService remoting = getRemotingService();
+        Acceptor acceptor = remoting == null ? null : remoting.getAcceptor(ArtemisConfiguration.ACCEPTOR);
+        return acceptor != null && getState() == SERVER_STATE.STARTED && isActive() && acceptor.isStarted()
+                ? OptionalInt.of(acceptor.getActualPort())
+                : OptionalInt.empty();
+    }
+
+    /** {@return whether the server is a backup that has all data, and of which clients can know} */
+    boolean canTakeOver() {
+        BackupManager backup = getBackupManager();
+        return getState() == SERVER_STATE.STARTED
+                && backup != null
+                && getHAPolicy().isBackup()
+                && isReplicaSync()
+                && backup.isBackupAnnounced();
+    }
+
+    @Override
+    protected NodeManager createNodeManager(File folder, boolean isBackup) {
+        return new FileLockNodeManager(folder, isBackup) {
+            @Override
+            public ActivateCallback startPrimaryNode() {
+                return new ActivateCallback() {};
+            }
+
+            @Override
+            public void pausePrimaryServer() {}
+        };
+    }
+}
