@@ -3,10 +3,12 @@ package io.embeddedcluster.internal.command;
 import io.embeddedcluster.fault.RequestFaults;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Parses words that select the requests for a fault, such as {@code once}, {@code times=3} or {@code topic=orders}.
@@ -53,5 +55,21 @@ public record RequestChoices<S extends RequestFaults<S>>(Map<String, BiFunction<
             chosen = choice.apply(chosen, parts[1]);
         }
         return chosen;
+    }
+
+    /**
+     * Returns the kind of request that a word such as {@code queue-declare} names.
+     *
+     * @throws IllegalArgumentException if there is no such kind
+     */
+    public static <E extends Enum<E>> E kind(String word, E[] kinds) {
+        List<String> words = Stream.of(kinds)
+                .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .toList();
+        int index = words.indexOf(word.toLowerCase(Locale.ROOT).replace('_', '-'));
+        if (index < 0) {
+            throw new IllegalArgumentException("request: " + word + " (expected: one of " + words + ")");
+        }
+        return kinds[index];
     }
 }

@@ -11,9 +11,7 @@ import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitNodeFaults;
 import io.embeddedcluster.rabbitmq.RabbitRequest;
 import io.embeddedcluster.rabbitmq.RabbitRequestFaults;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** The commands of the stand-alone program. */
@@ -74,18 +72,7 @@ final class RabbitCommands {
     }
 
     private RabbitRequestFaults requests(String node, String request, List<String> choices) {
-        RabbitRequest kind = Arrays.stream(RabbitRequest.values())
-                .filter(each -> word(each).equalsIgnoreCase(request.replace('_', '-')))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("request: " + request + " (expected: one of "
-                        + Arrays.stream(RabbitRequest.values())
-                                .map(RabbitCommands::word)
-                                .toList() + ")"));
-        return CHOICES.apply(choices, faults(node).request(kind));
-    }
-
-    private static String word(RabbitRequest request) {
-        return request.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return CHOICES.apply(choices, faults(node).request(RequestChoices.kind(request, RabbitRequest.values())));
     }
 
     private RabbitNodeFaults faults(String node) {
