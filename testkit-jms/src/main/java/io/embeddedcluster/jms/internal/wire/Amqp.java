@@ -1,6 +1,5 @@
 package io.embeddedcluster.jms.internal.wire;
 
-import io.embeddedcluster.jms.JmsRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -80,7 +79,7 @@ final class Amqp implements Protocol {
         switch ((int) step.descriptor()) {
             case OPEN -> {
                 clientId = Protocol.unlessGenerated(step.field(0).text());
-                connect = new Request(JmsRequest.CONNECT, true);
+                connect = new Request(RequestKind.CONNECT, true);
                 return connect;
             }
             case BEGIN -> ofClient.put(channel, new AmqpSession());

@@ -1,6 +1,5 @@
 package io.embeddedcluster.jms.internal.wire;
 
-import io.embeddedcluster.jms.JmsRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +79,7 @@ final class AmqpSession {
         boolean browses = receives && !destination.isTopic() && node.field(6).has("copy");
         if (!destination.name().isEmpty() && !browses) {
             link.destination = destination;
-            link.subscribe = receives ? new Request(JmsRequest.SUBSCRIBE, true).about(destination) : null;
+            link.subscribe = receives ? new Request(RequestKind.SUBSCRIBE, true).about(destination) : null;
         }
         return link.subscribe;
     }
@@ -129,7 +128,7 @@ final class AmqpSession {
         AmqpValue properties = section(link.sections, PROPERTIES);
         boolean isTopic =
                 section(link.sections, ANNOTATIONS).entry("x-opt-jms-dest").number(0) % 2 == 1;
-        return new Request(JmsRequest.SEND, wantsAnswer)
+        return new Request(RequestKind.SEND, wantsAnswer)
                 .about(
                         link.destination != null
                                 ? link.destination
@@ -140,7 +139,7 @@ final class AmqpSession {
     private static @Nullable Request discharge(Link link, boolean wantsAnswer) {
         AmqpValue body = section(link.sections, BODY);
         return body.descriptor() == DISCHARGE
-                ? new Request(body.field(1).flag() ? JmsRequest.ROLLBACK : JmsRequest.COMMIT, wantsAnswer)
+                ? new Request(body.field(1).flag() ? RequestKind.ROLLBACK : RequestKind.COMMIT, wantsAnswer)
                         .in(body.field(0).content())
                 : null;
     }
@@ -156,7 +155,7 @@ final class AmqpSession {
         if (state.descriptor() <= RECEIVED) {
             return null;
         }
-        Request request = new Request(JmsRequest.ACKNOWLEDGE, false).in(transaction(state));
+        Request request = new Request(RequestKind.ACKNOWLEDGE, false).in(transaction(state));
         settled.values().forEach(request::about);
         settled.clear();
         return state.descriptor() == RELEASED || request.subjects.isEmpty() ? null : request;

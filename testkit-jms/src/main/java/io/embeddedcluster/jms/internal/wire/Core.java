@@ -1,6 +1,5 @@
 package io.embeddedcluster.jms.internal.wire;
 
-import io.embeddedcluster.jms.JmsRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -99,7 +98,7 @@ final class Core implements Protocol {
             return null;
         }
         hasConnected = true;
-        connect = new Request(JmsRequest.CONNECT, true);
+        connect = new Request(RequestKind.CONNECT, true);
         return connect;
     }
 
@@ -171,11 +170,11 @@ final class Core implements Protocol {
                 case CREATE_CONSUMER -> subscribe(packet);
                 case ACKNOWLEDGE, ACKNOWLEDGE_ONE -> acknowledge(packet);
                 case COMMIT ->
-                    asked(new Request(JmsRequest.COMMIT, true).in(channel), NULL_RESPONSE, packet.correlation());
-                case ROLLBACK -> asked(new Request(JmsRequest.ROLLBACK, true).in(channel), NULL_RESPONSE, -1);
-                case XA_PREPARE -> ofXa(JmsRequest.PREPARE, packet);
-                case XA_COMMIT -> ofXa(JmsRequest.COMMIT, packet);
-                case XA_ROLLBACK -> ofXa(JmsRequest.ROLLBACK, packet);
+                    asked(new Request(RequestKind.COMMIT, true).in(channel), NULL_RESPONSE, packet.correlation());
+                case ROLLBACK -> asked(new Request(RequestKind.ROLLBACK, true).in(channel), NULL_RESPONSE, -1);
+                case XA_PREPARE -> ofXa(RequestKind.PREPARE, packet);
+                case XA_COMMIT -> ofXa(RequestKind.COMMIT, packet);
+                case XA_ROLLBACK -> ofXa(RequestKind.ROLLBACK, packet);
                 default -> {
                     note(packet);
                     yield null;
@@ -210,7 +209,7 @@ final class Core implements Protocol {
         }
 
         private Request send(CorePacket.Message message, CorePacket rest) {
-            Request request = new Request(JmsRequest.SEND, rest.flag())
+            Request request = new Request(RequestKind.SEND, rest.flag())
                     .about(message.destination())
                     .withMessage(message.id());
             return asked(request.in(transaction(commitsSends)), NULL_RESPONSE, rest.correlation());
@@ -231,17 +230,17 @@ final class Core implements Protocol {
             }
             consumers.put(consumer, topicOfQueue.getOrDefault(queue, new Destination(false, queue)));
             return asked(
-                    new Request(JmsRequest.SUBSCRIBE, packet.flag()).about(consumers.get(consumer)), QUEUE_FACTS, -1);
+                    new Request(RequestKind.SUBSCRIBE, packet.flag()).about(consumers.get(consumer)), QUEUE_FACTS, -1);
         }
 
         private Request acknowledge(CorePacket packet) {
             Destination source = consumers.get(packet.int64());
             Request request =
-                    new Request(JmsRequest.ACKNOWLEDGE, packet.skip(Long.BYTES).flag());
+                    new Request(RequestKind.ACKNOWLEDGE, packet.skip(Long.BYTES).flag());
             return asked(request.about(source).in(transaction(commitsAcknowledgements)), NULL_RESPONSE, -1);
         }
 
-        private Request ofXa(JmsRequest kind, CorePacket packet) {
+        private Request ofXa(RequestKind kind, CorePacket packet) {
             return asked(new Request(kind, true).in(packet.xid()), XA_RESPONSE, -1);
         }
 

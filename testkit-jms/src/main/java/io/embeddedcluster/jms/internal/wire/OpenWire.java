@@ -1,6 +1,5 @@
 package io.embeddedcluster.jms.internal.wire;
 
-import io.embeddedcluster.jms.JmsRequest;
 import io.embeddedcluster.jms.internal.wire.OpenWireReader.Format;
 import io.embeddedcluster.jms.internal.wire.OpenWireReader.Struct;
 import java.nio.ByteBuffer;
@@ -33,8 +32,8 @@ final class OpenWire implements Protocol {
     /** Poison, standard and individual. The other acknowledgements only keep the flow going. */
     private static final Set<Long> FINAL_ACKNOWLEDGEMENTS = Set.of(1L, 2L, 4L);
 
-    private static final Map<Long, JmsRequest> TRANSACTION_STEPS =
-            Map.of(1L, JmsRequest.PREPARE, 2L, JmsRequest.COMMIT, 3L, JmsRequest.COMMIT, 4L, JmsRequest.ROLLBACK);
+    private static final Map<Long, RequestKind> TRANSACTION_STEPS =
+            Map.of(1L, RequestKind.PREPARE, 2L, RequestKind.COMMIT, 3L, RequestKind.COMMIT, 4L, RequestKind.ROLLBACK);
 
     private final OpenWireReader ofClient = new OpenWireReader();
     private final OpenWireReader ofBroker = new OpenWireReader();
@@ -80,7 +79,7 @@ final class OpenWire implements Protocol {
 
     private @Nullable Request request(Struct command) {
         if (command.type() >= OpenWireReader.FIRST_MESSAGE && command.type() <= OpenWireReader.LAST_MESSAGE) {
-            return as(JmsRequest.SEND, command)
+            return as(RequestKind.SEND, command)
                     .about(destination(command.struct(3)))
                     .in(command.struct(4))
                     .withMessage(messageId(command));
@@ -88,12 +87,12 @@ final class OpenWire implements Protocol {
         return switch (command.type()) {
             case CONNECTION -> {
                 clientId = Protocol.unlessGenerated(command.text(3));
-                yield as(JmsRequest.CONNECT, command);
+                yield as(RequestKind.CONNECT, command);
             }
             case CONSUMER -> subscribe(command);
             case ACKNOWLEDGEMENT ->
                 FINAL_ACKNOWLEDGEMENTS.contains(command.number(5)) && !watchers.contains(command.struct(4))
-                        ? as(JmsRequest.ACKNOWLEDGE, command)
+                        ? as(RequestKind.ACKNOWLEDGE, command)
                                 .about(destination(command.struct(2)))
                                 .in(command.struct(3))
                         : null;
@@ -107,11 +106,11 @@ final class OpenWire implements Protocol {
     }
 
     private static @Nullable Request transactionStep(Struct command) {
-        JmsRequest step = TRANSACTION_STEPS.get(command.number(4));
+        RequestKind step = TRANSACTION_STEPS.get(command.number(4));
         return step == null ? null : as(step, command).in(command.struct(3));
     }
 
-    private static Request as(JmsRequest kind, Struct command) {
+    private static Request as(RequestKind kind, Struct command) {
         return new Request(kind, command.flag(1));
     }
 
@@ -124,7 +123,7 @@ final class OpenWire implements Protocol {
             watchers.add(consumer);
             return null;
         }
-        return as(JmsRequest.SUBSCRIBE, command).about(source);
+        return as(RequestKind.SUBSCRIBE, command).about(source);
     }
 
     private static @Nullable Destination destination(@Nullable Struct named) {

@@ -2,7 +2,6 @@ package io.embeddedcluster.jms.internal.wire;
 
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.queue.QueueEvent.Answer;
-import io.embeddedcluster.jms.JmsRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,25 +27,25 @@ final class Receipts {
     /** Gives the end of a transaction the subjects of its work. */
     void describe(Request request) {
         Transaction work = transactions.get(request.transaction);
-        if (work != null && request.kind != JmsRequest.SEND && request.kind != JmsRequest.ACKNOWLEDGE) {
+        if (work != null && request.kind != RequestKind.SEND && request.kind != RequestKind.ACKNOWLEDGE) {
             request.subjects.addAll(work.subjects());
         }
     }
 
     /** The broker is about to get a request. */
     void passes(Request request) {
-        if (request.kind == JmsRequest.SEND) {
+        if (request.kind == RequestKind.SEND) {
             sends(request);
         }
-        if (request.transaction == null || request.kind == JmsRequest.PREPARE) {
+        if (request.transaction == null || request.kind == RequestKind.PREPARE) {
             return;
         }
         Transaction work = transactions.computeIfAbsent(
                 request.transaction, first -> new Transaction(new ArrayList<>(), new TreeSet<>()));
-        if (request.kind == JmsRequest.COMMIT || request.kind == JmsRequest.ROLLBACK) {
+        if (request.kind == RequestKind.COMMIT || request.kind == RequestKind.ROLLBACK) {
             transactions.remove(request.transaction);
             request.sends.addAll(work.sends());
-            if (request.kind == JmsRequest.ROLLBACK) {
+            if (request.kind == RequestKind.ROLLBACK) {
                 refused(request);
             } else if (!request.wantsAnswer) {
                 settle(request, Answer.UNASKED);
@@ -77,7 +76,7 @@ final class Receipts {
 
     /** The answer to a request has left. */
     void answered(Request request) {
-        if (request.transaction == null || request.kind == JmsRequest.COMMIT) {
+        if (request.transaction == null || request.kind == RequestKind.COMMIT) {
             settle(request, Answer.SENT);
         }
     }

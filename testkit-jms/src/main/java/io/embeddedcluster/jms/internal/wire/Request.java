@@ -1,7 +1,6 @@
 package io.embeddedcluster.jms.internal.wire;
 
 import io.embeddedcluster.internal.edge.RequestSubject;
-import io.embeddedcluster.jms.JmsRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** One request of a client, in any protocol. */
 final class Request {
 
-    final JmsRequest kind;
+    final RequestKind kind;
     final boolean wantsAnswer;
     final SortedSet<RequestSubject> subjects = new TreeSet<>();
 
@@ -24,7 +23,7 @@ final class Request {
     @Nullable
     Object transaction;
 
-    Request(JmsRequest kind, boolean wantsAnswer) {
+    Request(RequestKind kind, boolean wantsAnswer) {
         this.kind = kind;
         this.wantsAnswer = wantsAnswer;
     }

@@ -1,6 +1,5 @@
 package io.embeddedcluster.jms.internal.wire;
 
-import io.embeddedcluster.jms.JmsRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -17,13 +16,13 @@ final class Stomp implements Protocol {
     private static final Set<String> COMMANDS = Set.of(
             "CONNECT STOMP SEND SUBSCRIBE UNSUBSCRIBE ACK NACK BEGIN COMMIT ABORT DISCONNECT CONNECTED MESSAGE RECEIPT ERROR"
                     .split(" ", -1));
-    private static final Map<String, JmsRequest> KINDS = Map.of(
-            "SEND", JmsRequest.SEND,
-            "SUBSCRIBE", JmsRequest.SUBSCRIBE,
-            "ACK", JmsRequest.ACKNOWLEDGE,
-            "NACK", JmsRequest.ACKNOWLEDGE,
-            "COMMIT", JmsRequest.COMMIT,
-            "ABORT", JmsRequest.ROLLBACK);
+    private static final Map<String, RequestKind> KINDS = Map.of(
+            "SEND", RequestKind.SEND,
+            "SUBSCRIBE", RequestKind.SUBSCRIBE,
+            "ACK", RequestKind.ACKNOWLEDGE,
+            "NACK", RequestKind.ACKNOWLEDGE,
+            "COMMIT", RequestKind.COMMIT,
+            "ABORT", RequestKind.ROLLBACK);
     private static final int MOST_HEAD_BYTES = 1 << 16;
 
     /** Of more deliveries without an acknowledgement of their own, the connection forgets the oldest. */
@@ -112,23 +111,23 @@ final class Stomp implements Protocol {
         }
         if (head.command().equals("CONNECT") || head.command().equals("STOMP")) {
             clientId = head.get("client-id");
-            connect = new Request(JmsRequest.CONNECT, true);
+            connect = new Request(RequestKind.CONNECT, true);
             return connect;
         }
-        JmsRequest kind = KINDS.get(head.command());
+        RequestKind kind = KINDS.get(head.command());
         if (head.command().equals("UNSUBSCRIBE")) {
             subscriptions.remove(head.get("id"));
         }
         return kind == null ? null : request(kind, head);
     }
 
-    private Request request(JmsRequest kind, Head head) {
+    private Request request(RequestKind kind, Head head) {
         Request request = new Request(kind, head.headers().containsKey("receipt"))
                 .in(head.headers().get("transaction"));
         if (request.wantsAnswer) {
             questions.put(head.get("receipt"), request);
         }
-        if (kind == JmsRequest.SUBSCRIBE && head.headers().containsKey("id")) {
+        if (kind == RequestKind.SUBSCRIBE && head.headers().containsKey("id")) {
             subscriptions.put(head.get("id"), destination(head));
         }
         return switch (kind) {
