@@ -57,6 +57,12 @@
     </dependency>
     <dependency>
       <groupId>org.apache.activemq</groupId>
+      <artifactId>activemq-amqp</artifactId>
+      <version>${activemq.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
       <artifactId>activemq-kahadb-store</artifactId>
       <version>${activemq.version}</version>
       <scope>provided</scope>
@@ -110,6 +116,7 @@
           <!-- The tests have only clients on their class path, as a user's tests have. -->
           <classpathDependencyExcludes>
             <exclude>org.apache.artemis:artemis-server</exclude>
+            <exclude>org.apache.activemq:activemq-amqp</exclude>
             <exclude>org.apache.activemq:activemq-broker</exclude>
             <exclude>org.apache.activemq:activemq-kahadb-store</exclude>
           </classpathDependencyExcludes>

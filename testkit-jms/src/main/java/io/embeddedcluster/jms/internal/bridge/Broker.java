@@ -36,7 +36,7 @@ public interface Broker {
      */
     void freeze();
 
-    /** Runs the copy of the folder of a frozen broker, and meanwhile keeps the broker from moving data between files. */
+    /** Runs the copy of the folder of a frozen broker, at a time when the broker has reported all that it has stored. */
     void hold(Runnable copy) throws Exception;
 
     /** Stops the library in order, and closes its files and ports. It also follows a start that has failed. */

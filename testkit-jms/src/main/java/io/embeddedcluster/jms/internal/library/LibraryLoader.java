@@ -38,6 +38,7 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.embeddedcluster.jms.broker");
     private static final String INTERNAL = "io.embeddedcluster.jms.internal.";
     private static final String LOG_SERVICE = "META-INF/services/org.slf4j.spi.SLF4JServiceProvider";
+    private static final String CONNECTOR = "org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnector";
     private static final ClassLoader TESTKIT = LibraryLoader.class.getClassLoader();
     private static final Map<String, WeakReference<LibraryLoader>> LOADERS = new HashMap<>();
 
@@ -55,6 +56,8 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
         super("embedded-jms-" + library.name().toLowerCase(Locale.ROOT), getPlatformClassLoader());
         this.library = library;
         this.jars = jars;
+        // A test runs with assertions, and a broker in production without them.
+        clearAssertionStatus();
     }
 
     /** {@return the loader of a library, which the caller must {@link #release}} */
@@ -111,8 +114,20 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
         if (found.isEmpty()) {
             throw new ClassNotFoundException(name);
         }
-        byte[] code = found.get(0);
+        byte[] code = name.equals(CONNECTOR + "Factory") ? withPartnerConnector(found.get(0)) : found.get(0);
         return defineClass(name, code, 0, code.length);
+    }
+
+    /** Makes the connector factory of Artemis create a subclass of its connector; {@code PartnerConnector} says why. */
+    private static byte[] withPartnerConnector(byte[] factory) {
+        return new String(factory, StandardCharsets.ISO_8859_1)
+                .replace(constant(CONNECTOR), constant(INTERNAL + "artemis.PartnerConnector"))
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** {@return the name of a class as an entry of a constant pool: a tag, two bytes of length, and the text} */
+    private static String constant(String className) {
+        return "\1\0" + (char) className.length() + className.replace('.', '/');
     }
 
     private static List<byte[]> ownFile(String name) {

@@ -88,7 +88,7 @@ final class Run implements BrokerListener {
         Path image = Path.of(folder + "-image");
         try {
             present.hold(() -> {
-                Folders.copy(folder.toFile(), image);
+                Folders.copyAtOneMoment(folder, image);
                 isUnseen = true;
             });
         } finally {

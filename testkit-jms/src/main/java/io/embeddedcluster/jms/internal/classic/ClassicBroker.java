@@ -1,0 +1,219 @@
+package io.embeddedcluster.jms.internal.classic;
+
+import io.embeddedcluster.jms.internal.bridge.Broker;
+import io.embeddedcluster.jms.internal.bridge.BrokerListener;
+import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
+import io.embeddedcluster.jms.internal.bridge.QueueCounts;
+import io.embeddedcluster.jms.internal.bridge.QueueName;
+import io.embeddedcluster.jms.internal.bridge.StoredMessage;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.activemq.broker.BrokerPlugin;
+import org.apache.activemq.broker.BrokerService;
+import org.apache.activemq.broker.ConnectionContext;
+import org.apache.activemq.broker.TransportConnection;
+import org.apache.activemq.broker.TransportConnector;
+import org.apache.activemq.broker.region.Destination;
+import org.apache.activemq.broker.region.DestinationFilter;
+import org.apache.activemq.broker.region.DestinationStatistics;
+import org.apache.activemq.broker.region.DurableTopicSubscription;
+import org.apache.activemq.broker.region.Queue;
+import org.apache.activemq.broker.region.Topic;
+import org.apache.activemq.broker.region.policy.ConstantPendingMessageLimitStrategy;
+import org.apache.activemq.broker.region.policy.PolicyEntry;
+import org.apache.activemq.broker.region.policy.PolicyMap;
+import org.apache.activemq.broker.region.policy.SharedDeadLetterStrategy;
+import org.apache.activemq.command.ActiveMQDestination;
+import org.apache.activemq.command.ActiveMQQueue;
+import org.apache.activemq.command.ActiveMQTopic;
+import org.apache.activemq.command.RemoveSubscriptionInfo;
+import org.jspecify.annotations.Nullable;
+
+/** One run of ActiveMQ Classic, with the settings of the {@code activemq.xml} of its release. It speaks OpenWire, AMQP 1.0 and STOMP. */
+public final class ClassicBroker implements Broker {
+
+    private static final String ADDRESS = "auto://127.0.0.1:0?maximumConnections=1000&wireFormat.maxFrameSize=10485760";
+
+    /** A subscriber that is not durable loses its oldest messages if it is so far behind. */
+    private static final int PENDING_MESSAGE_LIMIT = 1_000;
+
+    private final BrokerService service = new BrokerService();
+    private final AtomicBoolean isFrozen = new AtomicBoolean();
+    private final BrokerListener listener;
+    private final Map<String, String> settings;
+    private final Steps steps;
+
+    private @Nullable ClassicPlugin plugin;
+
+    /** Makes a broker that does not run yet. */
+    public ClassicBroker(BrokerSpec spec, Path folder, BrokerListener listener) throws Exception {
+        this.listener = listener;
+        this.steps = new Steps(listener);
+        this.settings = spec.settings();
+        service.setBrokerName(spec.name());
+        service.setUseJmx(false);
+        service.setUseShutdownHook(false);
+        service.setDataDirectoryFile(folder.toFile());
+        service.setPersistenceAdapter(ClassicStore.in(folder.resolve("kahadb")));
+        service.setDestinations(Stream.concat(
+                        spec.queues().stream().map(ActiveMQQueue::new),
+                        spec.topics().stream().map(ActiveMQTopic::new))
+                .toArray(ActiveMQDestination[]::new));
+        service.setPlugins(new BrokerPlugin[] {next -> plugin = new ClassicPlugin(next, steps, isFrozen)});
+    }
+
+    private static PolicyEntry policy() {
+        ConstantPendingMessageLimitStrategy limit = new ConstantPendingMessageLimitStrategy();
+        limit.setLimit(PENDING_MESSAGE_LIMIT);
+        PolicyEntry policy = new PolicyEntry();
+        policy.setPendingMessageLimitStrategy(limit);
+        // The default strategy is one object for all brokers, which a setting must not change.
+        policy.setDeadLetterStrategy(new SharedDeadLetterStrategy());
+        return policy;
+    }
+
+    @Override
+    public void start() throws Exception {
+        PolicyMap policies = new PolicyMap();
+        policies.setDefaultEntry(policy());
+        service.setDestinationPolicy(policies);
+        ClassicSettings.apply(settings, service, policies.getDefaultEntry());
+        service.setDestinationFactory(new WatchedDestinations(service, steps));
+        TransportConnector connector = service.addConnector(ADDRESS);
+        service.start();
+        service.addShutdownHook(
+                () -> listener.failed(new IllegalStateException("ActiveMQ Classic has stopped itself")));
+        listener.activated(connector.getServer().getSocketAddress().getPort());
+    }
+
+    @Override
+    public void createQueue(String name) throws Exception {
+        service.getDestination(new ActiveMQQueue(name));
+    }
+
+    @Override
+    public Map<QueueName, QueueCounts> queues() {
+        Map<QueueName, QueueCounts> counts = new LinkedHashMap<>();
+        all(Queue.class).forEach(queue -> {
+            DestinationStatistics numbers = queue.getDestinationStatistics();
+            counts.put(
+                    QueueName.ofQueue(queue.getName()),
+                    new QueueCounts(
+                            numbers.getMessages().getCount(),
+                            numbers.getInflight().getCount(),
+                            (int) numbers.getConsumers().getCount(),
+                            true));
+        });
+        subscriptions().forEach((name, durable) -> {
+            DurableTopicSubscription consumer = durable.subscription();
+            long deliveringCount = consumer.getDispatchedQueueSize();
+            counts.put(
+                    name,
+                    new QueueCounts(
+                            consumer.getPendingQueueSize() + deliveringCount,
+                            deliveringCount,
+                            consumer.isActive() ? 1 : 0,
+                            true));
+        });
+        return counts;
+    }
+
+    private <D extends Destination> Stream<D> all(Class<D> kind) {
+        return service.getRegionBroker().getDestinationMap().values().stream()
+                .filter(destination -> WatchedDestinations.isWatched(destination.getActiveMQDestination()))
+                .map(destination ->
+                        destination instanceof DestinationFilter filter ? filter.getAdaptor(kind) : destination)
+                .filter(kind::isInstance)
+                .map(kind::cast);
+    }
+
+    private Map<QueueName, Durable> subscriptions() {
+        Map<QueueName, Durable> found = new LinkedHashMap<>();
+        all(Topic.class)
+                .forEach(topic -> topic.getDurableTopicSubs()
+                        .forEach((key, subscription) -> found.put(
+                                ClassicMessages.subscription(topic.getActiveMQDestination(), key),
+                                new Durable(topic, subscription))));
+        return found;
+    }
+
+    private Optional<Queue> queue(QueueName name) {
+        return all(Queue.class)
+                .filter(queue -> QueueName.ofQueue(queue.getName()).equals(name))
+                .findFirst();
+    }
+
+    @Override
+    public List<StoredMessage> messages(QueueName name) throws Exception {
+        List<StoredMessage> fresh = steps.fresh(name);
+        Optional<Queue> queue = queue(name);
+        Durable durable = subscriptions().get(name);
+        List<StoredMessage> stored = queue.isPresent()
+                ? ClassicStore.read(queue.get())
+                : durable == null
+                        ? List.of()
+                        : ClassicStore.read(
+                                durable.topic(), durable.subscription().getSubscriptionKey());
+        Set<String> freshIds = fresh.stream().map(StoredMessage::id).collect(Collectors.toSet());
+        return Stream.concat(stored.stream().filter(message -> !freshIds.contains(message.id())), fresh.stream())
+                .toList();
+    }
+
+    @Override
+    public void delete(QueueName name) throws Exception {
+        ConnectionContext admin = service.getAdminConnectionContext();
+        Durable durable = subscriptions().get(name);
+        if (durable != null) {
+            RemoveSubscriptionInfo removal = new RemoveSubscriptionInfo();
+            removal.setClientId(durable.subscription().getSubscriptionKey().getClientId());
+            removal.setSubscriptionName(
+                    durable.subscription().getSubscriptionKey().getSubscriptionName());
+            service.getBroker().removeSubscription(admin, removal);
+        } else if (queue(name).isPresent()) {
+            // With a time limit above 0, the broker also deletes a queue that has consumers.
+            service.getBroker().removeDestination(admin, new ActiveMQQueue(name.destination()), 1);
+        }
+    }
+
+    @Override
+    public boolean closeConnection(int clientPort) {
+        List<TransportConnection> found = service.getTransportConnectors().get(0).getConnections().stream()
+                .filter(connection -> Steps.port(connection.getRemoteAddress()) == clientPort)
+                .toList();
+        found.forEach(TransportConnection::stopAsync);
+        return !found.isEmpty();
+    }
+
+    @Override
+    public void freeze() {
+        isFrozen.set(true);
+    }
+
+    @Override
+    public void hold(Runnable copy) throws InterruptedException {
+        if (plugin == null) {
+            copy.run();
+        } else {
+            plugin.betweenWrites(copy);
+        }
+    }
+
+    @Override
+    public void stop() throws Exception {
+        service.stop();
+    }
+
+    @Override
+    public void releaseSharedThreads() {
+        // The shared timers of the library end with its last connection.
+    }
+
+    private record Durable(Topic topic, DurableTopicSubscription subscription) {}
+}

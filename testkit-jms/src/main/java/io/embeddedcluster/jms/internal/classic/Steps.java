@@ -1,0 +1,142 @@
+package io.embeddedcluster.jms.internal.classic;
+
+import io.embeddedcluster.jms.internal.bridge.BrokerListener;
+import io.embeddedcluster.jms.internal.bridge.MessageStep;
+import io.embeddedcluster.jms.internal.bridge.MessageStep.Kind;
+import io.embeddedcluster.jms.internal.bridge.QueueName;
+import io.embeddedcluster.jms.internal.bridge.StoredMessage;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.activemq.broker.ConnectionContext;
+import org.apache.activemq.broker.TransportConnection;
+import org.apache.activemq.broker.region.MessageReference;
+import org.apache.activemq.command.Message;
+import org.apache.activemq.command.MessageAck;
+import org.apache.activemq.command.MessageDispatch;
+import org.apache.activemq.transaction.Synchronization;
+
+/** Reports the steps of messages, and knows the clients that take them. Threading: any thread of the broker. */
+final class Steps {
+
+    private final BrokerListener listener;
+
+    /** By the id of a connection. A client that reconnects keeps its id. */
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+
+    /** The unfinished messages of this run. The store does not have them all: it writes late, and only the persistent messages. */
+    private final Map<QueueName, Map<String, StoredMessage>> fresh = new HashMap<>();
+
+    Steps(BrokerListener listener) {
+        this.listener = listener;
+    }
+
+    /** {@return the port at the end of an address such as {@code tcp://127.0.0.1:1234}} */
+    static int port(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+
+    /** {@return the port of a client, or 0 for the broker itself} */
+    static int port(ConnectionContext context) {
+        return context.getConnection() instanceof TransportConnection client ? port(client.getRemoteAddress()) : 0;
+    }
+
+    void connected(String connectionId, int port) {
+        ports.put(connectionId, port);
+    }
+
+    void disconnected(String connectionId, int port) {
+        ports.remove(connectionId, port);
+    }
+
+    void sent(QueueName queue, Message message, boolean isMoved) {
+        StoredMessage stored = ClassicMessages.describe(message);
+        int port = isMoved || message.getProducerId() == null
+                ? 0
+                : ports.getOrDefault(message.getProducerId().getConnectionId(), 0);
+        synchronized (fresh) {
+            fresh.computeIfAbsent(queue, first -> new LinkedHashMap<>()).put(stored.id(), stored);
+        }
+        String lane = port == 0 ? "" : ClassicMessages.lane(message);
+        listener.step(new MessageStep(Kind.SENT, queue, stored, port, lane, false, message.isInTransaction(), ""));
+    }
+
+    void delivered(QueueName queue, MessageDispatch dispatch, int port) {
+        StoredMessage message = StoredMessage.ofId(ClassicMessages.id(dispatch.getMessage()));
+        String consumer = dispatch.getConsumerId().toString();
+        listener.step(new MessageStep(
+                Kind.DELIVERED, queue, message, port, consumer, dispatch.getRedeliveryCounter() > 0, false, ""));
+    }
+
+    /** A message leaves its queue: now, or at the commit of the consumer's transaction. Each way out comes here. */
+    void finished(QueueName queue, ConnectionContext context, MessageAck ack, MessageReference message) {
+        StoredMessage id = StoredMessage.ofId(ClassicMessages.id(message));
+        String reason = reason(ack, message);
+        Kind kind = reason.isEmpty() ? Kind.ACKNOWLEDGED : Kind.REMOVED;
+        int port = ack.getConsumerId() == null ? 0 : port(context);
+        MessageStep step = new MessageStep(kind, queue, id, port, "", false, ack.isInTransaction(), reason);
+        if (ack.isInTransaction()) {
+            context.getTransaction().addSynchronization(new AtCommit(step));
+        } else {
+            finish(step);
+        }
+    }
+
+    private static String reason(MessageAck ack, MessageReference message) {
+        if (ack.isPoisonAck()) {
+            return "its consumer has given it up as a dead letter";
+        }
+        if (ack.getConsumerId() != null) {
+            return "";
+        }
+        return message.isExpired() ? "its time to live has ended" : "a command has removed it";
+    }
+
+    private void finish(MessageStep step) {
+        listener.step(step);
+        synchronized (fresh) {
+            fresh.getOrDefault(step.queue(), new HashMap<>())
+                    .remove(step.message().id());
+        }
+    }
+
+    void deleted(QueueName queue) {
+        listener.deleted(queue);
+        synchronized (fresh) {
+            fresh.remove(queue);
+        }
+    }
+
+    /** {@return the unfinished messages that a queue has got in this run, oldest first} */
+    List<StoredMessage> fresh(QueueName queue) {
+        synchronized (fresh) {
+            return List.copyOf(fresh.getOrDefault(queue, Map.of()).values());
+        }
+    }
+
+    /** Reports a step before the store commits it. A prepared transaction has only the later call. */
+    private final class AtCommit extends Synchronization {
+
+        private final MessageStep step;
+        private final AtomicBoolean isReported = new AtomicBoolean();
+
+        AtCommit(MessageStep step) {
+            this.step = step;
+        }
+
+        @Override
+        public void beforeCommit() {
+            afterCommit();
+        }
+
+        @Override
+        public void afterCommit() {
+            if (!isReported.getAndSet(true)) {
+                finish(step);
+            }
+        }
+    }
+}

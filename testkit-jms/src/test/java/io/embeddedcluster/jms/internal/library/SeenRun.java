@@ -1,0 +1,65 @@
+package io.embeddedcluster.jms.internal.library;
+
+import io.embeddedcluster.jms.internal.bridge.BrokerListener;
+import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
+import io.embeddedcluster.jms.internal.bridge.MessageStep;
+import io.embeddedcluster.jms.internal.bridge.QueueName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/** Starts a broker without a node in front of it, and keeps what the broker reports. */
+public final class SeenRun implements BrokerListener {
+
+    private final CompletableFuture<Integer> port = new CompletableFuture<>();
+    private final List<MessageStep> steps = new CopyOnWriteArrayList<>();
+    private final List<QueueName> deleted = new CopyOnWriteArrayList<>();
+
+    /** Starts a broker with the queue "orders". */
+    public static SeenRun start(LibraryBroker broker, Map<String, String> settings) {
+        SeenRun run = new SeenRun();
+        broker.start(new BrokerSpec("broker", 1, List.of("orders"), List.of(), settings, Optional.empty()), run);
+        return run;
+    }
+
+    /** Waits until the broker serves. */
+    public String address() throws Exception {
+        return "127.0.0.1:" + port.get(1, TimeUnit.MINUTES);
+    }
+
+    public List<MessageStep> steps() {
+        return steps;
+    }
+
+    public List<QueueName> deletedQueues() {
+        return deleted;
+    }
+
+    @Override
+    public void activated(int number) {
+        port.complete(number);
+    }
+
+    @Override
+    public void waiting(boolean canTakeOver) {
+        // The broker itself can tell.
+    }
+
+    @Override
+    public void failed(Throwable reason) {
+        port.completeExceptionally(reason);
+    }
+
+    @Override
+    public void step(MessageStep step) {
+        steps.add(step);
+    }
+
+    @Override
+    public void deleted(QueueName queue) {
+        deleted.add(queue);
+    }
+}
