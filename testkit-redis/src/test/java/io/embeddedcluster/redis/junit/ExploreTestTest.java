@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -130,6 +131,26 @@ class ExploreTestTest {
                 };
             });
             world.await().atMost(Duration.ofSeconds(5)).until("the work is done", () -> done.count() > 0);
+        }
+    }
+
+    @Test
+    void runHasNoFindingOfACheckThatTheTestHasNotAskedFor() {
+        assertThat(failures(run(FilterTestCase.class))).isEmpty();
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class FilterTestCase {
+        @ExploreTest(seconds = 1)
+        void test(World world, RedisClient client) {
+            client.rpush("orders", "coat", "hat");
+            world.effects("mailed").add(client.lpop("orders"));
+            client.lpop("orders");
+        }
+
+        @AfterEach
+        void hasNoFindings(World world) {
+            assertThat(world.history().findings()).isEmpty();
         }
     }
 

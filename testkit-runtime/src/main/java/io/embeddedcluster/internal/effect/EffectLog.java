@@ -111,6 +111,14 @@ public final class EffectLog implements AutoCloseable {
         return judged.get();
     }
 
+    /** Runs checks that the test has not asked for. Their findings stay out of the reports. */
+    public void withoutFindings(Runnable checks) {
+        Map<String, List<Finding>> before = Map.copyOf(latestFindings);
+        checks.run();
+        latestFindings.clear();
+        latestFindings.putAll(before);
+    }
+
     private List<Finding> checkNow(String list, Function<List<ReportedEffect>, List<Finding>> check) {
         List<Finding> findings;
         try {

@@ -54,13 +54,18 @@ final class QuietRun extends Run {
                     + Census.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
         }
         Map<String, String> sources = new LinkedHashMap<>();
-        census.lists().stream()
-                .limit(MOST_COMPARED)
-                .forEach(list -> census.sources().stream()
+        world.members()
+                .get(0)
+                .engine()
+                .effects()
+                .withoutFindings(() -> census.lists().stream()
                         .limit(MOST_COMPARED)
-                        .filter(source -> Coverage.of(world, list, source).isComplete())
-                        .findFirst()
-                        .ifPresent(source -> sources.put(list, source)));
+                        .forEach(list -> census.sources().stream()
+                                .limit(MOST_COMPARED)
+                                .filter(source ->
+                                        Coverage.of(world, list, source).isComplete())
+                                .findFirst()
+                                .ifPresent(source -> sources.put(list, source))));
         whenPassed.accept(new Lesson(census, longestGap, sources, world.seed()), world);
     }
 }
