@@ -64,6 +64,8 @@ final class ShareLocks {
                 open(operation.subject()).add(new Lock(operation, range));
             }));
         } else if (operation.function().equals("acknowledge")
+                // The page of a world also has the acknowledgements of other systems.
+                && !Details.value(detail, "offsets").isEmpty()
                 && operation.outcome() != Outcome.FAIL
                 && !detail.endsWith("type=renew")) {
             endAt(operation.beginMicros(), operation.subject(), Range.of(detail));
