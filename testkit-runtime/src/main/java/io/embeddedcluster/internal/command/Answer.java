@@ -15,7 +15,7 @@ public record Answer(String line, boolean isLast) {
     static Answer of(Supplier<String> action) {
         try {
             return ok(action.get());
-        } catch (IllegalArgumentException | IllegalStateException | AssertionError e) {
+        } catch (IllegalArgumentException | IllegalStateException | UnsupportedOperationException | AssertionError e) {
             return error(OneLine.of(e));
         } catch (RuntimeException e) {
             return error(isOurs(e) ? OneLine.of(e) : e.toString());

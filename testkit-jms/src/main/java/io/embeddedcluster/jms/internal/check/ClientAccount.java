@@ -11,6 +11,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Joins the sends that the relay sees on one connection with the messages that the broker stores. A message without a {@code JMSMessageID} belongs to one of
@@ -24,6 +25,7 @@ final class ClientAccount implements Traffic {
     private record Claim(long firstNumber, long lastNumber, CompletableFuture<Answer> answer) {}
 
     private final PlainRecording operations;
+    private final Consumer<String> whenConfirmed;
     private final Map<Integer, ClientAccount> byPort;
     private final Recent<String, Send> byMessageId = new Recent<>();
     private final NavigableSet<Long> waitingNumbers = new TreeSet<>();
@@ -35,7 +37,12 @@ final class ClientAccount implements Traffic {
     /** The sends without an id and without an answer that the broker has not stored yet. */
     private long unaskedCount;
 
-    ClientAccount(String address, PlainRecording operations, Map<Integer, ClientAccount> byPort) {
+    ClientAccount(
+            String address,
+            PlainRecording operations,
+            Map<Integer, ClientAccount> byPort,
+            Consumer<String> whenConfirmed) {
+        this.whenConfirmed = whenConfirmed;
         this.name = address;
         this.operations = operations;
         this.byPort = byPort;
@@ -61,7 +68,16 @@ final class ClientAccount implements Traffic {
     }
 
     @Override
-    public synchronized void sent(Send send) {
+    public void sent(Send send) {
+        note(send);
+        send.whenSettled(() -> {
+            if (send.answer() == Answer.SENT) {
+                whenConfirmed.accept(send.messageId());
+            }
+        });
+    }
+
+    private synchronized void note(Send send) {
         if (!send.messageId().isEmpty()) {
             byMessageId.put(send.messageId(), send);
         } else if (send.answer() == Answer.UNASKED) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.jms.internal.check;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.queue.QueueEvent;
 import io.embeddedcluster.internal.queue.QueueEvent.Answer;
@@ -54,6 +55,7 @@ public final class MessageLedger {
     /** A message of a topic is one event and one confirmation for all subscriptions. */
     private final Recent<List<String>, Term> announced = new Recent<>();
 
+    private final Recent<String, Copy> byJmsId = new Recent<>();
     private final AtomicLong confirmedCount = new AtomicLong();
     private long forgottenMicros;
 
@@ -65,6 +67,21 @@ public final class MessageLedger {
     /** {@return the name of a queue, or {@code topic/subscription}} */
     public static String label(QueueName queue) {
         return queue.destination() + (queue.subscription().isEmpty() ? "" : "/" + queue.subscription());
+    }
+
+    /** {@return a new term of the broker behind this node} */
+    public Term beginTerm(String node, PlainRecording operations) {
+        return new Term(node, operations, this::confirmed);
+    }
+
+    /** A broker confirms a repeated id without a step if it has the message already. */
+    private synchronized void confirmed(String jmsId) {
+        byJmsId.get(jmsId)
+                .filter(copy -> !jmsId.isEmpty() && copy.answer() == Answer.LOST)
+                .ifPresent(copy -> {
+                    copy.receipt = CompletableFuture.completedFuture(Answer.SENT);
+                    confirmedCount.incrementAndGet();
+                });
     }
 
     /** Takes a step that the broker of a term reports. */
@@ -97,6 +114,7 @@ public final class MessageLedger {
         Map<String, String> fields = new LinkedHashMap<>(step.message().fields());
         fields.keySet().removeAll(TRACE_PROPERTIES);
         book.sent(copy, RecordText.of(fields.toString()));
+        byJmsId.put(copy.isMoved ? "" : copy.jmsId, copy);
         String destination = book.queue.destination();
         if (!book.queue.subscription().isEmpty()
                 && announced

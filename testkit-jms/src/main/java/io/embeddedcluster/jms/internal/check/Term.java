@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The time in which one broker is active without a break. Messages can get lost only between two terms. Threading: any thread. */
@@ -13,20 +14,22 @@ public final class Term {
 
     private final String node;
     private final PlainRecording operations;
+    private final Consumer<String> whenConfirmed;
     private final Map<Integer, ClientAccount> clients = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable Ending> ending = new AtomicReference<>();
 
     private record Ending(String how, long micros) {}
 
-    /** Begins a term of the broker behind this node. */
-    public Term(String node, PlainRecording operations) {
+    /** @param whenConfirmed gets the {@code JMSMessageID} of each send whose confirmation has left */
+    Term(String node, PlainRecording operations, Consumer<String> whenConfirmed) {
+        this.whenConfirmed = whenConfirmed;
         this.node = node;
         this.operations = operations;
     }
 
     /** {@return the account for a new connection of a client} */
     public Traffic admit(String peer) {
-        return new ClientAccount(peer.replaceFirst("^client ", ""), operations, clients);
+        return new ClientAccount(peer.replaceFirst("^client ", ""), operations, clients, whenConfirmed);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.embeddedcluster.jms.internal.engine;
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
+import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.Stream;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The node in front of one run of a broker. It passes the connections of clients on while the broker is active, and resets them otherwise.
+ * The node in front of one run of a broker. It passes the connections of clients on while the broker is active, and refuses them otherwise. A client of Artemis would wait half a minute on a connection that the node accepts and resets.
  *
  * <p>Threading: the event loop of the node. The threads of the broker call the methods of {@link BrokerListener}.
  */
@@ -35,7 +36,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
      * @param number 1 for the first broker
      * @param partner empty unless the broker replicates
      */
-    record Seat(int number, LibraryBroker broker, ClusterPlan plan, Optional<Partner> partner) {}
+    record Seat(int number, NodeSlot<?> slot, LibraryBroker broker, ClusterPlan plan, Optional<Partner> partner) {}
 
     /** @param programPort the port of the own node at which the broker reaches its partner */
     record Partner(NodeName name, int port, int programPort) {}
@@ -48,6 +49,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     private volatile Term term;
     private volatile boolean isBooting = true;
     private boolean isBackup;
+    private boolean isListening;
 
     /** 0 unless the broker is active. */
     private int innerPort;
@@ -61,7 +63,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     }
 
     private Term newTerm() {
-        return new Term(host.name().value(), history.operations);
+        return history.ledger.beginTerm(host.name().value(), history.operations);
     }
 
     @Override
@@ -86,7 +88,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     private StreamHandler accept(Stream stream) {
         int port = innerPort;
         Function<StreamHandler, Stream> toBroker = handler -> host.network().connect(LiveNodes.ADDRESS, port, handler);
-        if (!isActive()) {
+        if (!mayServe()) {
             stream.reset();
             return new Refused();
         }
@@ -109,6 +111,10 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     }
 
     boolean isActive() {
+        return isListening && mayServe();
+    }
+
+    private boolean mayServe() {
         return innerPort != 0 && member.map(PairMember::isHeld).orElse(true);
     }
 
@@ -136,6 +142,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
             isBackup = false;
             isBooting = false;
             host.journal().record("broker-active", "");
+            seat.slot().shutPorts(false, () -> host.execute(() -> isListening = true));
         });
     }
 
@@ -152,9 +159,17 @@ final class BrokerNode implements NodeProgram, BrokerListener {
         });
     }
 
-    private void resign(String how) {
+    private void stopServing(String how) {
         term.end(how);
+        if (innerPort != 0) {
+            seat.slot().shutPorts(true, () -> {});
+        }
         innerPort = 0;
+        isListening = false;
+    }
+
+    private void resign(String how) {
+        stopServing(how);
         List.copyOf(clients.values()).forEach(RelayedConnection::reset);
         clients.clear();
     }
@@ -179,15 +194,14 @@ final class BrokerNode implements NodeProgram, BrokerListener {
 
     @Override
     public void shutdown(Runnable done) {
-        term.end("was shut down");
-        innerPort = 0;
+        stopServing("was shut down");
         seat.broker().stop(() -> host.execute(done));
     }
 
     @Override
     public void ended() {
         seat.broker().kill();
-        term.end("was killed");
+        stopServing("was killed");
         clients.values().forEach(RelayedConnection::ended);
     }
 

@@ -142,8 +142,10 @@ public final class JmsEngine extends LiveEngine {
             Optional<BrokerNode.Partner> partner = programPort.stream()
                     .mapToObj(port -> partner(slots.get(number % 2), port))
                     .findFirst();
-            return new BrokerNode(host, new BrokerNode.Seat(number, broker, plan, partner), history);
+            return new BrokerNode(
+                    host, new BrokerNode.Seat(number, slots.get(number - 1), broker, plan, partner), history);
         });
+        slot.shutPorts(true, () -> {});
         brokers.add(broker);
         slots.add(slot);
         nodes.add(new SlotControl(number, slot));

@@ -35,7 +35,7 @@ class MessageLedgerTest {
     }
 
     private void activate(String node) {
-        term = new Term(node, new PlainRecording(() -> 0));
+        term = ledger.beginTerm(node, new PlainRecording(() -> 0));
         client = term.admit("client shop");
         client.opened("127.0.0.1:" + PORT);
     }

@@ -397,6 +397,11 @@ public final class NodeSlot<P extends NodeProgram> {
         }
     }
 
+    /** Refuses clients while the server of the node has not opened its port, or accepts them again. Returns at once. Threading: any thread. */
+    public void shutPorts(boolean areShut, Runnable done) {
+        machine.execute(() -> machine.shutPorts(areShut, done));
+    }
+
     /**
      * Resets the connections on which this node sends over a link. Both ends notice it.
      *

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,8 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
     private final List<ServerCertificate> certificates = new CopyOnWriteArrayList<>();
 
     private final List<AcceptPolicy> faults = new ArrayList<>();
+    private final Map<LiveHost, List<Runnable>> reopenings = new HashMap<>();
+    private boolean arePortsShut;
     private final List<Slowdown> slowdowns = new CopyOnWriteArrayList<>();
 
     LiveMachine(LiveCluster cluster, NodeName name, DiskSpace diskSpace, EventLoop loop, PortReservation port) {
@@ -155,7 +158,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
 
     /** {@return how the node treats new connections} */
     AcceptPolicy acceptPolicy() {
-        return faults.isEmpty() ? AcceptPolicy.ACCEPT : faults.get(0);
+        return !faults.isEmpty() ? faults.get(0) : arePortsShut ? AcceptPolicy.REFUSE : AcceptPolicy.ACCEPT;
     }
 
     /**
@@ -168,18 +171,34 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         } else {
             faults.remove(how);
         }
+        reopenPorts(done);
+    }
+
+    /** Refuses clients as a server does that has not opened its ports, or accepts them again. The choice stays when the node restarts. */
+    public void shutPorts(boolean areShut, Runnable done) {
+        arePortsShut = areShut;
+        reopenPorts(done);
+    }
+
+    /** If a change comes while the ports close, the ports open only once, with the newest policy. */
+    private void reopenPorts(Runnable done) {
         LiveHost run = host();
         if (run == null) {
             done.run();
             return;
         }
-        run.network().clientPort().close();
-        cluster.loops().afterClosing(loop, this::isListenedOn, () -> {
-            if (!run.isOver()) {
-                run.network().clientPort().open();
-            }
-            done.run();
-        });
+        List<Runnable> waiting = reopenings.computeIfAbsent(run, first -> new ArrayList<>());
+        waiting.add(done);
+        if (waiting.size() == 1) {
+            run.network().clientPort().close();
+            cluster.loops().afterClosing(loop, () -> !run.isOver() && isListenedOn(), () -> {
+                reopenings.remove(run);
+                if (!run.isOver()) {
+                    run.network().clientPort().open();
+                }
+                waiting.forEach(Runnable::run);
+            });
+        }
     }
 
     /** Cuts the power, and tells no peer. The ports must ignore clients already. They stay open until {@link #endSilence}. */

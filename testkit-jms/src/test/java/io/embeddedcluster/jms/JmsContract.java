@@ -1,0 +1,89 @@
+package io.embeddedcluster.jms;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.RequestFaults;
+import io.embeddedcluster.support.SystemContract;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.util.List;
+import org.apache.activemq.ActiveMQConnectionFactory;
+
+/** The contract of all systems, with activemq-client, which both brokers serve. */
+abstract class JmsContract extends SystemContract<JmsCluster> {
+
+    private static final int TIMEOUT_MILLIS = 500;
+
+    @Override
+    protected ClusterNode receiver(JmsCluster jms) {
+        return jms.active();
+    }
+
+    @Override
+    protected RequestFaults<?> appends(JmsCluster jms, ClusterNode node) {
+        return jms.faults().on(node).request(JmsRequest.SEND);
+    }
+
+    @Override
+    protected Client connect(JmsCluster jms) {
+        return new Producer(jms);
+    }
+
+    /** Tries the next broker after each failure. */
+    private static final class Producer implements Client {
+
+        private final JmsCluster jms;
+        private int failureCount;
+        private Connection connection;
+        private MessageProducer producer;
+        private Session session;
+
+        Producer(JmsCluster jms) {
+            this.jms = jms;
+        }
+
+        @Override
+        public boolean append(String value) {
+            try {
+                if (session == null) {
+                    open();
+                }
+                producer.send(session.createTextMessage(value));
+                return true;
+            } catch (JMSException unknown) {
+                failureCount++;
+                close();
+                return false;
+            }
+        }
+
+        private void open() throws JMSException {
+            ClusterNode broker = jms.brokers().get(failureCount % jms.brokers().size());
+            ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("tcp://" + broker.address()
+                    + "?connectionTimeout=" + TIMEOUT_MILLIS + "&soTimeout=" + TIMEOUT_MILLIS);
+            factory.setWatchTopicAdvisories(false);
+            factory.setCloseTimeout(1);
+            connection = factory.createConnection();
+            session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+            producer = session.createProducer(session.createQueue("list"));
+        }
+
+        @Override
+        public List<String> stored() {
+            return jms.messages("list");
+        }
+
+        @Override
+        public void close() {
+            session = null;
+            try {
+                if (connection != null) {
+                    connection.close();
+                }
+            } catch (JMSException broken) {
+                // The client has closed its socket nevertheless.
+            }
+        }
+    }
+}
