@@ -44,6 +44,7 @@ class InjectionTest {
         };
         try (JmsCluster jms = JmsCluster.builder().queue("orders").start();
                 URLClassLoader project = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader())) {
+            Thread.currentThread().setContextClassLoader(project); // the client finds its transports there
             Class<?> type = project.loadClass("javax.jms.ConnectionFactory");
             InjectedResource factory = InjectedFactory.provide(jms, type);
             Object connection = type.getMethod("createConnection").invoke(factory.value());
@@ -53,6 +54,8 @@ class InjectionTest {
             factory.closing().close();
             assertThat(connection.getClass().getMethod("isClosed").invoke(connection))
                     .isEqualTo(true);
+        } finally {
+            Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
         }
     }
 

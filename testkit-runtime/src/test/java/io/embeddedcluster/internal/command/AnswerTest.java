@@ -15,9 +15,9 @@ class AnswerTest {
                         .line())
                 .isEqualTo("error broker-1 is down");
         assertThat(Answer.of(() -> {
-                            throw new UnsupportedOperationException("nobody foresaw it");
+                            throw new ArithmeticException("nobody foresaw it");
                         })
                         .line())
-                .isEqualTo("error java.lang.UnsupportedOperationException: nobody foresaw it");
+                .isEqualTo("error java.lang.ArithmeticException: nobody foresaw it");
     }
 }

@@ -1,0 +1,94 @@
+package io.embeddedcluster.jms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.jms.junit.EmbeddedJms;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.Storm;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ChaosTest;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** A correct application passes each storm, and the check raises no false alarm. */
+@Tag("comparison")
+class JmsChaosTest {
+
+    @ChaosTest(runs = 4, everyMillis = 50, shrinkSeconds = 0)
+    @EmbeddedJms(nodes = 2, queues = "orders")
+    void artemisPairLosesNoOrder(Storm storm, JmsCluster jms, ConnectionFactory factory, World world)
+            throws JMSException {
+        shipsDuring(storm, jms, factory, world);
+    }
+
+    @ChaosTest(runs = 4, everyMillis = 50, shrinkSeconds = 0)
+    @EmbeddedJms(broker = JmsBroker.CLASSIC, nodes = 2, queues = "orders")
+    void classicPairLosesNoOrder(Storm storm, JmsCluster jms, ConnectionFactory factory, World world)
+            throws JMSException {
+        shipsDuring(storm, jms, factory, world);
+    }
+
+    @ChaosTest(runs = 2, everyMillis = 50, shrinkSeconds = 0)
+    @EmbeddedJms(queues = "orders")
+    void artemisAloneLosesNoOrderOfAmqp(Storm storm, JmsCluster jms, World world) throws JMSException {
+        shipsDuring(storm, jms, new org.apache.qpid.jms.JmsConnectionFactory(jms.amqpUrl()), world);
+    }
+
+    private static void shipsDuring(Storm storm, JmsCluster jms, ConnectionFactory factory, World world)
+            throws JMSException {
+        Effects<String> accepted = world.effects("accepted");
+        Effects<String> shipped = world.effects("shipped");
+        try (Connection shipper = factory.createConnection();
+                Connection shop = factory.createConnection()) {
+            Session orders = shipper.createSession(false, Session.AUTO_ACKNOWLEDGE);
+            orders.createConsumer(orders.createQueue("orders")).setMessageListener(order -> ship(order, shipped));
+            shipper.start();
+            List<Session> sessions = List.of(
+                    shop.createSession(false, Session.AUTO_ACKNOWLEDGE),
+                    shop.createSession(true, Session.SESSION_TRANSACTED));
+            for (int number = 0; storm.lastsFor(5) || accepted.count() == 0; number++) {
+                if (send(sessions.get(number % 2), "order " + number)) {
+                    accepted.add("order " + number);
+                }
+            }
+            jms.await().isRecovered();
+            jms.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .until(
+                            "all orders are shipped",
+                            () -> jms.messages("orders").isEmpty());
+        }
+
+        shipped.check().atLeastOnce(accepted);
+        shipped.check().atLeastOnce("orders");
+        assertThat(jms.check().summary()).contains(" 0 lost");
+    }
+
+    private static void ship(Message order, Effects<String> shipped) {
+        try {
+            shipped.add(((TextMessage) order).getText());
+        } catch (JMSException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static boolean send(Session session, String order) {
+        try (MessageProducer producer = session.createProducer(session.createQueue("orders"))) {
+            producer.send(session.createTextMessage(order));
+            if (session.getTransacted()) {
+                session.commit();
+            }
+            return true;
+        } catch (JMSException unknown) {
+            return false;
+        }
+    }
+}
