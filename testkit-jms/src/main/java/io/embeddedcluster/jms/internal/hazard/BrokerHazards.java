@@ -21,7 +21,7 @@ record BrokerHazards(JmsEngine engine, List<ClusterNode> brokers) {
         Hazard loseMemory = Hazard.after(
                         "lose-memory",
                         2,
-                        "{node} was killed just after its answer and started again, so only persistent messages were left",
+                        "{node} answered, and was then killed and started again",
                         Hazard.anyOf("SEND", "COMMIT"))
                 .does(scene -> {
                     scene.release();

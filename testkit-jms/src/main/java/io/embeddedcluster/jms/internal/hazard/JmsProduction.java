@@ -7,11 +7,13 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.check.MessageLedger;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import io.embeddedcluster.jms.internal.engine.JmsUrls;
+import io.embeddedcluster.jms.internal.wire.AdvertisedPorts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -48,6 +50,13 @@ final class JmsProduction extends Production {
         properties.put("jms.openwire.url", JmsUrls.openWire(addresses));
         properties.put("jms.amqp.url", JmsUrls.amqp(addresses));
         return properties;
+    }
+
+    @Override
+    public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        return engine.plan().replicates()
+                ? Optional.of(new AdvertisedPorts(otherPorts(brokers.get(), ports)))
+                : Optional.empty();
     }
 
     /** A commit shows no progress, because a transacted listener container also commits after each wait in vain. */
@@ -117,10 +126,27 @@ final class JmsProduction extends Production {
     @Override
     public Optional<Boolean> isDrained() {
         Optional<Map<QueueName, QueueCounts>> empty = engine.queuesNow()
-                .filter(queues -> queues.values().stream().allMatch(queue -> queue.messageCount() == 0));
+                .filter(queues -> showAllMessages(queues.keySet())
+                        && queues.values().stream().allMatch(queue -> queue.messageCount() == 0));
         return empty.filter(queues -> consumerCount(queues) == 0).isPresent()
                 ? Optional.empty()
                 : Optional.of(empty.isPresent());
+    }
+
+    /** No queue counts the messages in the scheduler of Classic, in temporary queues, and for subscribers of Classic that are not durable. */
+    private boolean showAllMessages(Set<QueueName> queues) {
+        return !Boolean.parseBoolean(engine.plan().config().get("schedulerSupport"))
+                && consumed()
+                        .allMatch(destination -> queues.stream()
+                                .anyMatch(queue -> queue.destination().equals(destination)));
+    }
+
+    /** {@return the queues and topics that have had a consumer} */
+    private Stream<String> consumed() {
+        return engine.history().operations().stream()
+                .filter(operation -> operation.function().matches("subscribe|deliver"))
+                .map(Operation::subject)
+                .distinct();
     }
 
     /** A subscription that is not durable loses its messages whatever their producers ask for. */
@@ -146,27 +172,26 @@ final class JmsProduction extends Production {
 
     @Override
     public List<String> factsOfUndoneWork() {
-        Set<String> consumed = engine.history().operations().stream()
-                .filter(operation -> operation.function().matches("subscribe|deliver"))
-                .map(Operation::subject)
-                .collect(Collectors.toSet());
-        return Stream.concat(
-                        losses().limit(1).map(Finding::story),
-                        queues().entrySet().stream()
-                                .filter(queue ->
-                                        consumed.contains(queue.getKey().destination()))
-                                .flatMap(queue -> fact(queue.getKey(), queue.getValue()).stream()))
+        Stream<String> ofConsumers = engine.queuesNow().stream()
+                .flatMap(queues -> consumed().flatMap(destination -> facts(destination, queues)));
+        return Stream.concat(losses().limit(1).map(Finding::story), ofConsumers)
                 .limit(MOST_FACTS)
                 .toList();
     }
 
-    private static Optional<String> fact(QueueName queue, QueueCounts counts) {
-        if (!queue.subscription().isEmpty() && !counts.isDurable()) {
-            return Optional.of("a subscription of topic " + queue.destination()
-                    + " is not durable, so its messages end with its connection");
-        }
-        return Optional.of("queue " + MessageLedger.label(queue) + " has " + counts.messageCount()
-                        + " messages and no consumer")
-                .filter(fact -> counts.messageCount() > 0 && counts.consumerCount() == 0);
+    /** {@return why the consumers of a queue or topic can lack messages} */
+    private static Stream<String> facts(String destination, Map<QueueName, QueueCounts> queues) {
+        List<Map.Entry<QueueName, QueueCounts>> durable = queues.entrySet().stream()
+                .filter(queue -> queue.getKey().destination().equals(destination)
+                        && queue.getValue().isDurable())
+                .toList();
+        return durable.isEmpty()
+                ? Stream.of(
+                        destination + " has no durable subscription, so a consumer's messages end with its connection")
+                : durable.stream()
+                        .filter(queue -> queue.getValue().messageCount() > 0
+                                && queue.getValue().consumerCount() == 0)
+                        .map(queue -> MessageLedger.label(queue.getKey())
+                                + " has lost its consumer, and the application has not started a new consumer");
     }
 }
