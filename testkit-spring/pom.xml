@@ -39,6 +39,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-jms</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -101,6 +106,24 @@
       <groupId>org.springframework.amqp</groupId>
       <artifactId>spring-rabbit</artifactId>
       <version>${spring.amqp.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>${spring.artemis.group}</groupId>
+      <artifactId>artemis-jakarta-client</artifactId>
+      <version>${spring.artemis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>${spring.activemq.client}</artifactId>
+      <version>${spring.activemq.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -198,6 +221,18 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-data-redis</artifactId>
+          <version>${spring.boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-artemis</artifactId>
+          <version>${spring.boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-activemq</artifactId>
           <version>${spring.boot.version}</version>
           <scope>test</scope>
         </dependency>

@@ -61,13 +61,8 @@ record ApplicationLogin(ConfigurableEnvironment environment, ClientAccess access
 
     /** {@return the application's own value of a setting for all its clients} */
     Optional<String> own(String setting) {
-        return environment.getPropertySources().stream()
-                // Spring Boot's source of this name repeats all other sources.
-                .filter(source -> !source.getName().startsWith(ClusterBeans.NAME_PREFIX)
-                        && !source.getName().equals("configurationProperties"))
-                .flatMap(source -> Stream.of("." + setting, "[" + setting + "]", ".[" + setting + "]")
-                        .flatMap(key -> Stream.ofNullable(source.getProperty("spring.kafka.properties" + key))))
-                .findFirst()
-                .map(value -> environment.resolvePlaceholders(value.toString()));
+        String prefix = "spring.kafka.properties";
+        return ClusterBeans.ownProperty(
+                environment, prefix + "." + setting, prefix + "[" + setting + "]", prefix + ".[" + setting + "]");
     }
 }

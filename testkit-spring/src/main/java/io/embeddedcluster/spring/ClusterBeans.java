@@ -11,6 +11,7 @@ import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 /** Our beans in an application context. */
@@ -58,6 +59,17 @@ final class ClusterBeans {
 
     private static String nameOf(SpringSystem<?> system) {
         return NAME_PREFIX + system.name();
+    }
+
+    /** {@return the application's own value of a property, which can have several spellings} */
+    static Optional<String> ownProperty(ConfigurableEnvironment environment, String... spellings) {
+        return environment.getPropertySources().stream()
+                // Spring Boot's source of this name repeats all other sources.
+                .filter(source -> !source.getName().startsWith(NAME_PREFIX)
+                        && !source.getName().equals("configurationProperties"))
+                .flatMap(source -> Stream.of(spellings).flatMap(name -> Stream.ofNullable(source.getProperty(name))))
+                .findFirst()
+                .map(value -> environment.resolvePlaceholders(value.toString()));
     }
 
     /** {@return the first of these types that the application has; Spring Boot 4 has given them other names} */

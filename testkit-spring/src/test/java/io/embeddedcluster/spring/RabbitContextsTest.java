@@ -30,7 +30,7 @@ class RabbitContextsTest {
 
     private static final Set<RabbitCluster> SEEN = new CopyOnWriteArraySet<>();
 
-    private static List<String> failuresOf(Class<?>... testCases) {
+    static List<String> failuresOf(Class<?>... testCases) {
         return EngineTestKit.engine("junit-jupiter")
                 .selectors(Stream.of(testCases).map(each -> selectClass(each)).toArray(DiscoverySelector[]::new))
                 .execute()
