@@ -57,7 +57,7 @@ class CorpusTest {
                 .findFirst()
                 .orElse("no");
         Ledger.add(entry, Measure.FIND, seconds, finds);
-        assertThat(finds).as(entry.getSimpleName()).singleElement().asString().contains("\nFault: ");
+        assertThat(finds).as(entry.getName()).singleElement().asString().contains("\nFault: ");
     }
 
     @ParameterizedTest
@@ -70,7 +70,7 @@ class CorpusTest {
             failures.addAll(outcome.failures());
         }
 
-        assertThat(failures).as(entry.getSimpleName()).isEmpty();
+        assertThat(failures).as(entry.getName()).isEmpty();
     }
 
     /** The next three methods only measure, because single entries can miss. {@link CorpusFiguresTest} judges their sums. */
@@ -89,7 +89,7 @@ class CorpusTest {
     @ParameterizedTest
     @MethodSource("entries")
     void measurePrintedCodeOnRealServers(Class<?> entry) throws IOException {
-        assumeThat(entry.getPackageName()).doesNotEndWith("zookeeper").doesNotEndWith("rabbitmq");
+        assumeThat(entry.getPackageName()).doesNotMatch(".*(zookeeper|rabbitmq|jms)");
         Map<String, String> code = Map.of(PlainRun.CODE, find(entry));
 
         REAL_ENGINES.forEach(System::setProperty);

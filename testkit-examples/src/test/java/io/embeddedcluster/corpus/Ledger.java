@@ -30,7 +30,8 @@ final class Ledger {
     private Ledger() {}
 
     private static Path file(Class<?> entry, Measure measure) {
-        return FOLDER.resolve(entry.getSimpleName() + "." + measure.name().toLowerCase(Locale.ROOT) + ".txt");
+        return FOLDER.resolve(entry.getName().substring(entry.getPackageName().length() + 1) + "."
+                + measure.name().toLowerCase(Locale.ROOT) + ".txt");
     }
 
     static void add(Class<?> entry, Measure measure, String result, List<String> explanations) throws IOException {
