@@ -10,6 +10,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.BasicMarkerFactory;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.helpers.NOPLogger;
 import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
@@ -22,7 +23,8 @@ public final class BrokerLogs implements SLF4JServiceProvider {
 
     @Override
     public ILoggerFactory getLoggerFactory() {
-        return Lines::new;
+        // A broker in production has no audit log either, which would add six lines for each message.
+        return name -> name.startsWith("org.apache.activemq.audit") ? NOPLogger.NOP_LOGGER : new Lines(name);
     }
 
     @Override

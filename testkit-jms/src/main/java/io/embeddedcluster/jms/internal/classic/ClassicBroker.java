@@ -6,12 +6,15 @@ import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,12 +37,11 @@ import org.apache.activemq.command.ActiveMQDestination;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTopic;
 import org.apache.activemq.command.RemoveSubscriptionInfo;
+import org.apache.activemq.transport.amqp.AmqpInactivityMonitor;
 import org.jspecify.annotations.Nullable;
 
 /** One run of ActiveMQ Classic, with the settings of the {@code activemq.xml} of its release. It speaks OpenWire, AMQP 1.0 and STOMP. */
 public final class ClassicBroker implements Broker {
-
-    private static final String ADDRESS = "auto://127.0.0.1:0?maximumConnections=1000&wireFormat.maxFrameSize=10485760";
 
     /** A subscriber that is not durable loses its oldest messages if it is so far behind. */
     private static final int PENDING_MESSAGE_LIMIT = 1_000;
@@ -86,7 +88,7 @@ public final class ClassicBroker implements Broker {
         service.setDestinationPolicy(policies);
         ClassicSettings.apply(settings, service, policies.getDefaultEntry());
         service.setDestinationFactory(new WatchedDestinations(service, steps));
-        TransportConnector connector = service.addConnector(ADDRESS);
+        TransportConnector connector = service.addConnector(new ClassicConnector(service));
         service.start();
         service.addShutdownHook(
                 () -> listener.failed(new IllegalStateException("ActiveMQ Classic has stopped itself")));
@@ -211,8 +213,14 @@ public final class ClassicBroker implements Broker {
     }
 
     @Override
-    public void releaseSharedThreads() {
-        // The shared timers of the library end with its last connection.
+    public void releaseSharedThreads() throws ReflectiveOperationException {
+        // The timers of the library end with its last connection. Only the threads for AMQP's heartbeats would stay for
+        // 90 seconds.
+        Field pool = AmqpInactivityMonitor.class.getDeclaredField("ASYNC_TASKS");
+        pool.setAccessible(true);
+        if (pool.get(null) instanceof ThreadPoolExecutor heartbeats) {
+            heartbeats.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+        }
     }
 
     private record Durable(Topic topic, DurableTopicSubscription subscription) {}

@@ -94,6 +94,14 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
         return library.version(jars).orElseThrow();
     }
 
+    /** {@return what to do about a class of the library that is missing, or that does not fit the adapter} */
+    IllegalStateException explain(LinkageError misfit) {
+        return new IllegalStateException(
+                "the testkit cannot use the jars of version " + version() + ": " + misfit
+                        + " (expected: a complete release in " + library.homeSetting() + ", or no such setting)",
+                misfit);
+    }
+
     /** {@return a broker that does not run yet} */
     Broker newBroker(BrokerSpec spec, Path folder, BrokerListener listener) throws ReflectiveOperationException {
         Broker broker = loadClass(INTERNAL + library.adapter())

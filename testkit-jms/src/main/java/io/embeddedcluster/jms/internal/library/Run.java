@@ -37,15 +37,16 @@ final class Run implements BrokerListener {
             return;
         }
         try {
-            waiting(false);
+            if (state == State.READY) {
+                waiting(false);
+            }
             Files.createDirectories(folder);
             Broker made = loader.newBroker(spec, folder, this);
             broker = made;
             made.start();
-        } catch (InvocationTargetException e) {
-            failed(Objects.requireNonNullElse(e.getCause(), e));
         } catch (Exception | Error e) {
-            failed(e);
+            Throwable reason = e instanceof InvocationTargetException ? Objects.requireNonNullElse(e.getCause(), e) : e;
+            failed(reason instanceof LinkageError misfit ? loader.explain(misfit) : reason);
         }
     }
 
