@@ -67,6 +67,8 @@ final class ArtemisConfiguration {
                 .setJournalType(JournalType.NIO)
                 // Only a power loss could show a missing sync. The broker still writes before it answers.
                 .setJournalDatasync(false)
+                // The buffer only saves syncs.
+                .setJournalBufferTimeout_NIO(0)
                 .setJournalFileSize(JOURNAL_FILE_BYTES)
                 .setJournalPoolFiles(2)
                 .addAcceptorConfiguration(ACCEPTOR, ACCEPTOR_ADDRESS)
@@ -111,8 +113,7 @@ final class ArtemisConfiguration {
                     .setDistributedManagerConfiguration(lock)
                     .setMaxSavedReplicatedJournalsSize(0);
             primary.setRetryReplicationWait(PARTNER_RETRY_MILLIS);
-            // A primary with an empty folder then still belongs to the pair, and copies its partner.
-            primary.setCoordinationId("embedded.pair.00");
+
             configuration.setHAPolicyConfiguration(primary);
         } else {
             configuration.setHAPolicyConfiguration(ReplicationBackupPolicyConfiguration.withDefault()

@@ -7,6 +7,7 @@ import io.embeddedcluster.jms.internal.bridge.StoredMessage;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.activemq.artemis.api.core.ActiveMQBuffer;
@@ -20,9 +21,17 @@ import org.apache.activemq.artemis.utils.collections.TypedProperties;
 final class ArtemisMessages {
 
     /** The properties in which the broker and the client libraries keep their own headers. */
-    private static final Pattern HEADER = Pattern.compile(
-            "_AMQ.*|__AMQ.*|__HDR_.*|JMS(?!XGroup).*|NATIVE_MESSAGE_ID|destination|destination-type|content-length|content-type|persistent"
-                    + "|receipt|transaction");
+    private static final Pattern HEADER = Pattern.compile("_AMQ.*|__AMQ.*|__HDR_.*|JMS(?!XGroup).*|NATIVE_MESSAGE_ID");
+
+    /** A message of STOMP has no id, and keeps the headers of its frame as properties. */
+    private static final Set<String> STOMP_HEADERS = Set.of(
+            "destination",
+            "destination-type",
+            "content-length",
+            "content-type",
+            "persistent",
+            "receipt",
+            "transaction");
 
     private ArtemisMessages() {}
 
@@ -45,13 +54,13 @@ final class ArtemisMessages {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(StoredMessage.BODY, body(core));
         Map<String, String> properties = texts(core.toPropertyMap());
-        properties.keySet().removeIf(HEADER.asMatchPredicate());
+        String jmsId = jmsId(message);
+        properties
+                .keySet()
+                .removeIf(name -> HEADER.matcher(name).matches() || (jmsId.isEmpty() && STOMP_HEADERS.contains(name)));
         properties.forEach(fields::putIfAbsent);
         return new StoredMessage(
-                String.valueOf(message.getMessageID()),
-                jmsId(message),
-                fields,
-                message.isDurable() && queue.isDurable());
+                String.valueOf(message.getMessageID()), jmsId, fields, message.isDurable() && queue.isDurable());
     }
 
     /** {@return the name of the messages among which this message keeps its place; empty if it has a delivery delay or a group} */

@@ -4,8 +4,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.activemq.artemis.core.server.ServerConsumer;
 import org.apache.activemq.artemis.core.server.ServerSession;
+import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerConnectionPlugin;
 import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerConsumerPlugin;
 import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerSessionPlugin;
+import org.apache.activemq.artemis.spi.core.protocol.RemotingConnection;
 
 /**
  * Keeps a killed broker from closing the sessions of its lost clients until its folder is copied. A closing session would store higher
@@ -13,7 +15,8 @@ import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerSessionPlugi
  *
  * <p>Threading: any thread.
  */
-final class Freezer implements ActiveMQServerSessionPlugin, ActiveMQServerConsumerPlugin {
+final class Freezer
+        implements ActiveMQServerConnectionPlugin, ActiveMQServerSessionPlugin, ActiveMQServerConsumerPlugin {
 
     private static final long LONGEST_COPY_SECONDS = 60;
 
@@ -30,6 +33,11 @@ final class Freezer implements ActiveMQServerSessionPlugin, ActiveMQServerConsum
 
     void thaw() {
         thawed.countDown();
+    }
+
+    @Override
+    public void afterDestroyConnection(RemotingConnection connection) {
+        awaitThaw();
     }
 
     @Override

@@ -62,6 +62,11 @@ public final class PairMember implements PairLock {
                         partnerPort,
                         stream ->
                                 JoinedStreams.join(stream, far -> host.network().connect(partner, far)));
+        start();
+    }
+
+    /** Begins to talk with the lock node. */
+    void start() {
         host.network().onMessage((lock, bytes) -> receive(LockMessage.read(bytes)));
         tick();
     }
