@@ -12,6 +12,7 @@ import io.embeddedcluster.world.World;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -262,6 +263,50 @@ class CheckTest {
         disconnect();
         crash();
         assertThat(jms.check().summary()).isEqualTo("1 confirmed messages, " + NOTHING);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void messagesThatEndWithTheirConsumerAreNotLost(Setup setup) throws JMSException {
+        start(setup);
+        Session client = session("client");
+        Destination news = client.createTopic("news");
+        for (Destination destination : List.of(client.createTemporaryQueue(), news)) {
+            MessageConsumer consumer = client.createConsumer(destination);
+            MessageProducer producer = client.createProducer(destination);
+            producer.send(client.createTextMessage("taken"));
+            producer.send(client.createTextMessage("left"));
+            assertThat(take(consumer)).isEqualTo("taken");
+        }
+        assertThat(jms.check().summary()).endsWith(NOTHING);
+        disconnect();
+        jms.await()
+                .until(
+                        "the broker has ended the consumers",
+                        () -> jms.queues().stream().allMatch(List.of("orders", "DLQ", "ExpiryQueue")::contains));
+        crash();
+
+        assertThat(jms.check().summary()).endsWith(NOTHING);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ARTEMIS_CORE", "ARTEMIS_AMQP"})
+    void delayedMessageIsNeitherLostNorOutOfOrder(Setup setup) throws JMSException {
+        start(setup);
+        Session shop = session("shop");
+        MessageProducer producer = shop.createProducer(shop.createQueue("orders"));
+        for (long delayMillis : new long[] {3_600_000, 500, 0}) {
+            Message order = shop.createTextMessage("after " + delayMillis);
+            producer.setDeliveryDelay(delayMillis);
+            producer.send(order);
+        }
+        MessageConsumer consumer = consume(shop);
+        assertThat(List.of(take(consumer), take(consumer))).containsExactlyInAnyOrder("after 0", "after 500");
+        awaitOrders("after 3600000");
+        disconnect();
+        crash();
+
+        assertThat(jms.check().summary()).isEqualTo("3 confirmed messages, " + NOTHING);
     }
 
     @ParameterizedTest

@@ -61,7 +61,9 @@ abstract class JmsContract extends SystemContract<JmsCluster> {
         private void open() throws JMSException {
             ClusterNode broker = jms.brokers().get(failureCount % jms.brokers().size());
             ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("tcp://" + broker.address()
-                    + "?connectionTimeout=" + TIMEOUT_MILLIS + "&soTimeout=" + TIMEOUT_MILLIS);
+                    + "?connectionTimeout=" + TIMEOUT_MILLIS + "&wireFormat.maxInactivityDurationInitalDelay="
+                    + TIMEOUT_MILLIS + "&wireFormat.maxInactivityDuration=" + 2 * TIMEOUT_MILLIS);
+            factory.setSendTimeout(TIMEOUT_MILLIS);
             factory.setWatchTopicAdvisories(false);
             factory.setCloseTimeout(1);
             connection = factory.createConnection();

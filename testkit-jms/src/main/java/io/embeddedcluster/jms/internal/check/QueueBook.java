@@ -46,17 +46,14 @@ final class QueueBook {
             present.put(copy.id, copy);
             byContents
                     .put(contents, copy)
-                    .filter(earlier -> !copy.isMoved && (hasSameJmsId(earlier, copy) || isUnanswered(earlier)))
+                    .filter(earlier ->
+                            !copy.isMoved && (hasSameJmsId(earlier, copy) || earlier.answer() == Answer.LOST))
                     .ifPresent(earlier -> repeats.put(copy, earlier));
         }
     }
 
     private static boolean hasSameJmsId(Copy one, Copy other) {
         return !one.jmsId.isEmpty() && one.jmsId.equals(other.jmsId);
-    }
-
-    private static boolean isUnanswered(Copy copy) {
-        return copy.answer() == Answer.LOST || copy.answer() == Answer.WAITING;
     }
 
     void delivered(String id, Step step, boolean isRedelivered) {
@@ -146,11 +143,11 @@ final class QueueBook {
         repeats.entrySet().removeIf(repeat -> {
             Copy later = repeat.getKey();
             Copy earlier = repeat.getValue();
-            boolean isSame = hasSameJmsId(earlier, later);
-            if (later.sent.micros() > readMicros || (!isSame && earlier.answer() == Answer.WAITING)) {
+
+            if (later.sent.micros() > readMicros) {
                 return false;
             }
-            if (!earlier.isMissing && !later.isMissing && (isSame || earlier.answer() == Answer.LOST)) {
+            if (!earlier.isMissing && !later.isMissing) {
                 mishaps.add(
                         Mishaps.Kind.DUPLICATE,
                         false,
