@@ -30,11 +30,11 @@ abstract class JmsContract extends SystemContract<JmsCluster> {
         return new Producer(jms);
     }
 
-    /** Tries the next broker after each failure. */
+    /** Connects to the first broker that accepts it, and does not fail over. */
     private static final class Producer implements Client {
 
         private final JmsCluster jms;
-        private int failureCount;
+
         private Connection connection;
         private MessageProducer producer;
         private Session session;
@@ -52,14 +52,23 @@ abstract class JmsContract extends SystemContract<JmsCluster> {
                 producer.send(session.createTextMessage(value));
                 return true;
             } catch (JMSException unknown) {
-                failureCount++;
+
                 close();
                 return false;
             }
         }
 
         private void open() throws JMSException {
-            ClusterNode broker = jms.brokers().get(failureCount % jms.brokers().size());
+            try {
+                open(jms.brokers().get(0));
+            } catch (JMSException refused) {
+                close();
+                open(jms.brokers().get(jms.brokers().size() - 1));
+            }
+        }
+
+        private void open(ClusterNode broker) throws JMSException {
+
             ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("tcp://" + broker.address()
                     + "?connectionTimeout=" + TIMEOUT_MILLIS + "&wireFormat.maxInactivityDurationInitalDelay="
                     + TIMEOUT_MILLIS + "&wireFormat.maxInactivityDuration=" + 2 * TIMEOUT_MILLIS);
