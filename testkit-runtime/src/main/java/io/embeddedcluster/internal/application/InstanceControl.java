@@ -35,6 +35,8 @@ final class InstanceControl implements NodeControl {
     /** The starts whose threads may still run. Their ports must not lead anywhere again. */
     private final List<Life> ending = new CopyOnWriteArrayList<>();
 
+    private final List<Runnable> endsOfWatches = new ArrayList<>();
+
     private volatile @Nullable Life life;
 
     InstanceControl(int id, ApplicationEngine engine, LiveNodes live) {
@@ -123,8 +125,16 @@ final class InstanceControl implements NodeControl {
                 (thread, problem) -> engine.died(name(), "thread " + thread.getName() + " has died", problem),
                 own -> new InstanceHandle(engine, this, () -> own));
         life = next;
+        next.doors().forEach(this::shutWithItsNode);
         slot.start();
         return next;
+    }
+
+    private void shutWithItsNode(Door door) {
+        door.member().production().refusal(door.node().name()).ifPresent(refusal -> {
+            endsOfWatches.add(refusal.watch(refuses -> slot.shutPort(door.port(), refuses)));
+            endsOfWatches.add(() -> slot.shutPort(door.port(), false));
+        });
     }
 
     private List<Door> doors() {
@@ -164,6 +174,8 @@ final class InstanceControl implements NodeControl {
     private Life retire() {
         Life last = life();
         last.die();
+        endsOfWatches.forEach(Runnable::run);
+        endsOfWatches.clear();
         engine.callers().forget(last);
         ending.add(last);
         engine.inBackground(name(), () -> {

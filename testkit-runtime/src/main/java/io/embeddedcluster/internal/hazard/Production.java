@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.hazard;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import java.time.Duration;
 import java.util.Collection;
@@ -55,6 +56,11 @@ public class Production {
 
     /** {@return what replaces the addresses in the responses of a node, for one connection; empty if they have no addresses} Threading: any thread. */
     public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        return Optional.empty();
+    }
+
+    /** {@return the refusal of a node, if its clients must be refused in an instance too} Otherwise their connections open and close at once. */
+    public Optional<Refusal> refusal(String node) {
         return Optional.empty();
     }
 

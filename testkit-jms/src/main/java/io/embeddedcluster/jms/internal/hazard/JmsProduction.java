@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
@@ -57,6 +58,12 @@ final class JmsProduction extends Production {
         return engine.plan().replicates()
                 ? Optional.of(new AdvertisedPorts(otherPorts(brokers.get(), ports)))
                 : Optional.empty();
+    }
+
+    /** A client of Artemis waits half a minute on a connection that opens and closes at once. */
+    @Override
+    public Optional<Refusal> refusal(String node) {
+        return engine.refusal(node);
     }
 
     /** A commit shows no progress, because a transacted listener container also commits after each wait in vain. */

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.host.live.AcceptPolicy;
 import io.embeddedcluster.internal.host.live.LiveMachine;
 import io.embeddedcluster.internal.host.live.PortReservation;
+import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.host.live.ServerCertificate;
 import io.embeddedcluster.internal.host.live.Slowdown;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
@@ -400,6 +401,16 @@ public final class NodeSlot<P extends NodeProgram> {
     /** Refuses clients while the server of the node has not opened its port, or accepts them again. Returns at once. Threading: any thread. */
     public void shutPorts(boolean areShut, Runnable done) {
         machine.execute(() -> machine.shutPorts(areShut, done));
+    }
+
+    /** As {@link #shutPorts} for the port with this number. */
+    public void shutPort(int number, boolean isShut) {
+        machine.execute(() -> machine.shutPort(number, isShut));
+    }
+
+    /** {@return whether a node that shuts its ports refuses clients} */
+    public Refusal refusal() {
+        return machine.refusal();
     }
 
     /**

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The TCP ports of one run of a node. They accept, refuse or ignore clients as the {@link AcceptPolicy} of the machine says.
@@ -21,7 +24,7 @@ final class ClientPort {
     private final LiveMachine machine;
     private final LiveHost host;
     private final List<SocketChannel> filling = new ArrayList<>();
-    private final List<Listener> listeners = new ArrayList<>();
+    private final Map<PortReservation, Listener> listeners = new LinkedHashMap<>();
     private boolean isReading;
 
     ClientPort(LiveMachine machine, LiveHost host) {
@@ -40,12 +43,16 @@ final class ClientPort {
         }
     }
 
-    private void open(PortReservation port) {
+    /** Opens one port, unless it is open or must stay shut. */
+    void open(PortReservation port) {
+        if (isOpen(port) || machine.isShut(port)) {
+            return;
+        }
         switch (machine.acceptPolicy()) {
             case ACCEPT -> {
                 Listener open = Listener.open(machine, host, port, ACCEPT_BACKLOG);
                 open.reading(isReading);
-                listeners.add(open);
+                listeners.put(port, open);
             }
             case REFUSE -> {}
             case IGNORE -> ignoreClients(port);
@@ -58,9 +65,9 @@ final class ClientPort {
      */
     private void ignoreClients(PortReservation port) {
         if (PortReservation.isPortable()) {
-            listeners.add(Listener.open(machine, host, port, ACCEPT_BACKLOG));
+            listeners.put(port, Listener.open(machine, host, port, ACCEPT_BACKLOG));
         } else {
-            listeners.add(Listener.open(machine, host, port, LEAST_BACKLOG));
+            listeners.put(port, Listener.open(machine, host, port, LEAST_BACKLOG));
             fill(port);
         }
     }
@@ -83,14 +90,22 @@ final class ClientPort {
     void reading(boolean enabled) {
         isReading = enabled;
         if (machine.acceptPolicy() != AcceptPolicy.IGNORE) {
-            for (Listener listener : listeners) {
+            for (Listener listener : listeners.values()) {
                 listener.reading(enabled);
             }
         }
     }
 
+    boolean isOpen(PortReservation port) {
+        return listeners.containsKey(port);
+    }
+
+    void close(PortReservation port) {
+        Optional.ofNullable(listeners.remove(port)).ifPresent(Listener::close);
+    }
+
     void close() {
-        for (Listener listener : listeners) {
+        for (Listener listener : listeners.values()) {
             listener.close();
         }
         listeners.clear();

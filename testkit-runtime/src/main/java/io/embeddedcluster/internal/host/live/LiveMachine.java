@@ -12,9 +12,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,8 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
     private final List<AcceptPolicy> faults = new ArrayList<>();
     private final Map<LiveHost, List<Runnable>> reopenings = new HashMap<>();
     private boolean arePortsShut;
+    private final Set<Integer> shutPorts = new HashSet<>();
+    private final Refusal refusal = new Refusal();
     private final List<Slowdown> slowdowns = new CopyOnWriteArrayList<>();
 
     LiveMachine(LiveCluster cluster, NodeName name, DiskSpace diskSpace, EventLoop loop, PortReservation port) {
@@ -180,9 +184,39 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         reopenPorts(done);
     }
 
+    /** {@return whether a node that {@linkplain #shutPorts shuts its ports} refuses clients} */
+    public Refusal refusal() {
+        return refusal;
+    }
+
+    /** As {@link #shutPorts} for one port. The other ports go on accepting clients. */
+    public void shutPort(int number, boolean isShut) {
+        LiveHost run = host();
+        if ((isShut ? shutPorts.add(number) : shutPorts.remove(number)) && run != null) {
+            ClientPort open = run.network().clientPort();
+            PortReservation port = ports.stream()
+                    .filter(each -> each.address().getPort() == number)
+                    .findFirst()
+                    .orElseThrow();
+            open.close(port);
+            cluster.loops().afterClosing(loop, () -> !run.isOver() && !open.isOpen(port) && port.isListenedOn(), () -> {
+                if (!run.isOver() && !reopenings.containsKey(run)) {
+                    open.open(port);
+                }
+            });
+        }
+    }
+
+    boolean isShut(PortReservation port) {
+        return shutPorts.contains(port.address().getPort());
+    }
+
     /** If a change comes while the ports close, the ports open only once, with the newest policy. */
     private void reopenPorts(Runnable done) {
         LiveHost run = host();
+        if (run == null || acceptPolicy() == AcceptPolicy.REFUSE) {
+            refusal.set(true);
+        }
         if (run == null) {
             done.run();
             return;
@@ -195,6 +229,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
                 reopenings.remove(run);
                 if (!run.isOver()) {
                     run.network().clientPort().open();
+                    refusal.set(acceptPolicy() == AcceptPolicy.REFUSE);
                 }
                 waiting.forEach(Runnable::run);
             });
