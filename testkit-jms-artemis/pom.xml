@@ -57,6 +57,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <!-- Only for TLS, which the nodes do not offer. -->
+          <excludeArtifactIds>pem-keystore,asn-one</excludeArtifactIds>
+        </configuration>
       </plugin>
     </plugins>
   </build>

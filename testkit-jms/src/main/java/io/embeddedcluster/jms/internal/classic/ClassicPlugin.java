@@ -59,7 +59,9 @@ final class ClassicPlugin extends BrokerFilter {
     @Override
     public void removeConsumer(ConnectionContext context, ConsumerInfo info) throws Exception {
         super.removeConsumer(context, info);
-        receivers.remove(info.getConsumerId(), new Receiver(info, context.getClientId(), Steps.port(context)));
+        // A client that has connected again keeps the ids of its consumers.
+        receivers.computeIfPresent(
+                info.getConsumerId(), (id, known) -> known.port() == Steps.port(context) ? null : known);
     }
 
     @Override
