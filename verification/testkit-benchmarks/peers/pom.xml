@@ -26,6 +26,9 @@
     <module>jedis-mock.xml</module>
     <module>testkit-rabbitmq.xml</module>
     <module>amqp-client.xml</module>
+    <module>testkit-jms.xml</module>
+    <module>artemis.xml</module>
+    <module>activemq.xml</module>
   </modules>
 
   <properties>

@@ -9,6 +9,7 @@ enum Table {
     RESULTS,
     SHARE,
     RABBITMQ,
+    JMS,
     EXPLORATION;
 
     /** {@return the table that shows this measurement} */
@@ -19,7 +20,11 @@ enum Table {
         if (row == Row.SHARE_GROUP_JOIN || row == Row.ACKNOWLEDGING) {
             return SHARE;
         }
-        return peer.size().hasQueues() ? RABBITMQ : RESULTS;
+        return switch (peer.size().protocol()) {
+            case AMQP -> RABBITMQ;
+            case JMS -> JMS;
+            default -> RESULTS;
+        };
     }
 
     /** {@return the name in the option and in the markers of the page} */

@@ -24,14 +24,19 @@ public enum Peer {
     RABBIT("testkit, 3 nodes", "testkit-rabbitmq", Size.THREE_NODES),
     RABBIT_PROCESSES("RabbitMQ 4.2 in 3 processes", "amqp-client", Size.THREE_NODES),
     RABBIT_ONE("testkit, 1 node", "testkit-rabbitmq", Size.ONE_NODE),
-    RABBIT_PROCESS("RabbitMQ 4.2 in a process", "amqp-client", Size.ONE_NODE);
+    RABBIT_PROCESS("RabbitMQ 4.2 in a process", "amqp-client", Size.ONE_NODE),
+    ARTEMIS("testkit, Artemis", "testkit-jms", Size.ARTEMIS),
+    ARTEMIS_ALONE("Artemis alone", "artemis", Size.ARTEMIS),
+    CLASSIC("testkit, ActiveMQ Classic", "testkit-jms", Size.CLASSIC),
+    CLASSIC_ALONE("ActiveMQ Classic alone", "activemq", Size.CLASSIC);
 
     /** The protocol of the clients. */
     public enum Protocol {
         KAFKA,
         ZOOKEEPER,
         REDIS,
-        AMQP
+        AMQP,
+        JMS
     }
 
     /** The kind and the number of servers. */
@@ -43,7 +48,9 @@ public enum Peer {
         REDIS_CLUSTER(Protocol.REDIS),
         REDIS_SERVER(Protocol.REDIS),
         THREE_NODES(Protocol.AMQP),
-        ONE_NODE(Protocol.AMQP);
+        ONE_NODE(Protocol.AMQP),
+        ARTEMIS(Protocol.JMS),
+        CLASSIC(Protocol.JMS);
 
         private final Protocol protocol;
 
@@ -146,6 +153,10 @@ public enum Peer {
             case RABBIT_PROCESSES -> RabbitProcesses.start(3);
             case RABBIT_ONE -> TestkitRabbit.start(1);
             case RABBIT_PROCESS -> RabbitProcesses.start(1);
+            case ARTEMIS -> TestkitJms.start(true);
+            case ARTEMIS_ALONE -> ArtemisAlone.start();
+            case CLASSIC -> TestkitJms.start(false);
+            case CLASSIC_ALONE -> ClassicAlone.start();
         };
     }
 

@@ -12,6 +12,7 @@ public enum Row {
     FIRST_ZNODE,
     FIRST_SET,
     FIRST_CONFIRM,
+    FIRST_START,
     PROGRAM,
     START,
     FAILOVER,
@@ -67,6 +68,7 @@ public enum Row {
         Size size = peer.size();
         return switch (this) {
             case START -> true;
+            case FIRST_START -> size.protocol() == Peer.Protocol.JMS;
             case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
             case PROGRAM, HISTORY, EXPLORED_RUN -> peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
@@ -119,6 +121,7 @@ public enum Row {
             case FIRST_ZNODE -> new FirstZnode();
             case FIRST_SET -> new FirstSet();
             case FIRST_CONFIRM -> new FirstConfirm();
+            case FIRST_START -> new FirstStart();
             case PROGRAM -> new ProgramStart();
             case START -> new StartAndClose();
             case FAILOVER -> new Failover();
