@@ -129,6 +129,10 @@ final class ArtemisConfiguration {
                 throw new IllegalArgumentException(
                         setting + " (expected: a property that the testkit does not need for itself)");
             }
+            if (setting.getValue().equals("DROP") && !StepPlugin.SEES_DROPS) {
+                throw new IllegalArgumentException(
+                        setting + " (expected: Artemis 2.56 or newer, which tells the checks what it drops)");
+            }
         }
         if (settings.isEmpty()) {
             return;

@@ -50,17 +50,23 @@ final class ArtemisMessages {
     }
 
     static StoredMessage read(Message message, Queue queue) {
-        ICoreMessage core = message.toCore();
-        Map<String, String> fields = new LinkedHashMap<>();
-        fields.put(StoredMessage.BODY, body(core));
-        Map<String, String> properties = texts(core.toPropertyMap());
+        String id = String.valueOf(message.getMessageID());
         String jmsId = jmsId(message);
-        properties
-                .keySet()
-                .removeIf(name -> HEADER.matcher(name).matches() || (jmsId.isEmpty() && STOMP_HEADERS.contains(name)));
-        properties.forEach(fields::putIfAbsent);
-        return new StoredMessage(
-                String.valueOf(message.getMessageID()), jmsId, fields, message.isDurable() && queue.isDurable());
+        Map<String, String> fields = new LinkedHashMap<>();
+        try {
+            ICoreMessage core = message.toCore();
+            fields.put(StoredMessage.BODY, body(core));
+            texts(core.toPropertyMap()).forEach((name, value) -> {
+                if (!HEADER.matcher(name).matches() && !(jmsId.isEmpty() && STOMP_HEADERS.contains(name))) {
+                    fields.putIfAbsent(name, value);
+                }
+            });
+        } catch (RuntimeException unreadable) {
+            // The broker passes on bodies that it cannot convert, and a consumer can just have deleted the file of a
+            // large message.
+            fields.putIfAbsent(StoredMessage.BODY, "(the unreadable body of message " + id + ")");
+        }
+        return new StoredMessage(id, jmsId, fields, message.isDurable() && queue.isDurable());
     }
 
     /** {@return the name of the messages among which this message keeps its place; empty if it has a delivery delay or a group} */
@@ -80,19 +86,13 @@ final class ArtemisMessages {
 
     private static String body(ICoreMessage message) {
         ActiveMQBuffer body = message.getDataBuffer();
-        int start = body.readerIndex();
-        try {
-            if (message.getType() == Message.TEXT_TYPE) {
-                return body.readable() ? Objects.toString(body.readNullableSimpleString(), "") : "";
-            }
-            if (message.getType() == Message.MAP_TYPE) {
-                TypedProperties map = new TypedProperties();
-                map.decode(body.byteBuf());
-                return texts(map.getMap()).toString();
-            }
-        } catch (IndexOutOfBoundsException | IllegalArgumentException notOfItsType) {
-            // The broker does not look at bodies, and so accepts any bytes.
-            body.readerIndex(start);
+        if (message.getType() == Message.TEXT_TYPE) {
+            return body.readable() ? Objects.toString(body.readNullableSimpleString(), "") : "";
+        }
+        if (message.getType() == Message.MAP_TYPE && body.readable()) {
+            TypedProperties map = new TypedProperties();
+            map.decode(body.byteBuf());
+            return texts(map.getMap()).toString();
         }
         byte[] bytes = new byte[body.readableBytes()];
         body.readBytes(bytes);

@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 /** Reports each step of each message of one server. Threading: any thread of the broker. */
 final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQueuePlugin {
 
+    /** Whether the library tells of a message that a full address has dropped. */
+    static final boolean SEES_DROPS = Stream.of(Message.class.getMethods())
+            .anyMatch(method -> method.getName().equals("isDropped"));
+
     /** The routing of an AMQP message does not know its session. */
     private static final ThreadLocal<@Nullable Sending> SENDING = new ThreadLocal<>();
 
@@ -115,7 +119,7 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
     private void reportSends(List<MessageStep> sends, Message message) {
         for (MessageStep send : sends) {
             listener.step(send);
-            if (message.isDropped()) {
+            if (SEES_DROPS && message.isDropped()) {
                 listener.step(new MessageStep(
                         Kind.REMOVED, send.queue(), send.message(), 0, "", false, false, "its address was full"));
             }

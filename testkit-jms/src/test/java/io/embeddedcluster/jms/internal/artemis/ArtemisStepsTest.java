@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.jms.internal.artemis.LoneBroker.Client;
 import io.embeddedcluster.jms.internal.bridge.MessageStep;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
+import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
@@ -16,7 +17,9 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +110,29 @@ class ArtemisStepsTest {
             assertSteps("SENT prices", "DELIVERED prices", "ACKNOWLEDGED prices");
             assertThat(artemis.steps.get(0).message().fields()).isEqualTo(Map.of("body", "{tea=2}"));
             assertThat(artemis.deleted).contains(new QueueName("prices", "shop.all"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readsBodiesWithoutUsingThemUp(Client client) throws Exception {
+        try (Connection connection = artemis.connect(client)) {
+            Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+            Queue files = session.createQueue("files-" + client);
+            String large = "x".repeat(200_000);
+            BytesMessage bytes = session.createBytesMessage();
+            bytes.writeBytes("bytes".getBytes(StandardCharsets.UTF_8));
+            MessageProducer producer = session.createProducer(files);
+            for (Message message : List.of(session.createTextMessage(large), bytes, session.createMessage())) {
+                producer.send(message);
+            }
+
+            assertThat(artemis.steps)
+                    .map(step -> step.message().fields().get("body"))
+                    .containsExactly(large, "bytes", "");
+            assertThat(artemis.bodies(files.getQueueName())).containsExactly(large, "bytes", "");
+            assertThat(((TextMessage) session.createConsumer(files).receive(WAIT_MILLIS)).getText())
+                    .isEqualTo(large);
         }
     }
 
