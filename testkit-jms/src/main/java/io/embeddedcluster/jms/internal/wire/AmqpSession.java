@@ -35,6 +35,7 @@ final class AmqpSession {
         Request subscribe;
 
         boolean isCoordinator;
+        boolean isDynamic;
 
         /** The first frame of the message that is under way, and the sections in it. */
         @Nullable
@@ -73,6 +74,7 @@ final class AmqpSession {
         boolean isTopic = capabilities.has("topic") || capabilities.has("temporary-topic");
         Link link = new Link();
         link.isCoordinator = node.descriptor() == COORDINATOR;
+        link.isDynamic = node.field(4).flag();
         attaching.put(receives + step.field(0).text(), link);
         ofClient.put(step.field(1).number(-1), link);
         Destination destination = Destination.ofAddress(node.field(0).text(), isTopic);
@@ -187,6 +189,10 @@ final class AmqpSession {
             return Reply.OTHER;
         }
         ofBroker.put(step.field(1).number(-1), link);
+        if (link.isDynamic) {
+            link.destination = Destination.ofAddress(
+                    step.field(step.field(2).flag() ? 6 : 5).field(0).text(), false);
+        }
         return Reply.answer(link.subscribe, step.field(5).content() == null);
     }
 

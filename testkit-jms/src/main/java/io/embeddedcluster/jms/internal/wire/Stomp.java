@@ -2,6 +2,8 @@ package io.embeddedcluster.jms.internal.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,9 @@ final class Stomp implements Protocol {
         }
     }
 
-    private final Map<String, Request> questions = new TreeMap<>();
+    /** A client can ask for the same receipt several times. */
+    private final Map<String, Deque<Request>> questions = new TreeMap<>();
+
     private final Map<String, Destination> subscriptions = new TreeMap<>();
     private final Map<String, Destination> deliveries = new LinkedHashMap<>();
 
@@ -125,7 +129,7 @@ final class Stomp implements Protocol {
         Request request = new Request(kind, head.headers().containsKey("receipt"))
                 .in(head.headers().get("transaction"));
         if (request.wantsAnswer) {
-            questions.put(head.get("receipt"), request);
+            ask(head.get("receipt"), request);
         }
         if (kind == RequestKind.SUBSCRIBE && head.headers().containsKey("id")) {
             subscriptions.put(head.get("id"), destination(head));
@@ -136,6 +140,18 @@ final class Stomp implements Protocol {
                 request.about(deliveries.remove(head.headers().getOrDefault("id", head.get("message-id"))));
             default -> request;
         };
+    }
+
+    private void ask(String receipt, Request request) {
+        questions.computeIfAbsent(receipt, first -> new ArrayDeque<>(1)).add(request);
+    }
+
+    private @Nullable Request answered(String receipt) {
+        Deque<Request> open = questions.getOrDefault(receipt, new ArrayDeque<>(0));
+        if (open.size() == 1) {
+            questions.remove(receipt);
+        }
+        return open.poll();
     }
 
     /** Classic says the type with a prefix, and Artemis also with a header. */
@@ -149,7 +165,7 @@ final class Stomp implements Protocol {
     @Override
     public List<ByteBuffer> withProbe(Request request, ByteBuffer frame) {
         String receipt = "embedded-cluster-" + ++probeCount;
-        questions.put(receipt, request);
+        ask(receipt, request);
         ByteBuffer rest = frame.slice();
         ByteBuffer command = Frames.take(rest, indexOf(rest, '\n', 0) + 1);
         return List.of(command, StandardCharsets.UTF_8.encode("receipt:" + receipt + "\n"), rest);
@@ -165,7 +181,7 @@ final class Stomp implements Protocol {
             return deliver(head);
         }
         boolean isError = head.command().equals("ERROR");
-        Request request = connect != null ? connect : questions.remove(head.get("receipt-id"));
+        Request request = connect != null ? connect : answered(head.get("receipt-id"));
         connect = null;
         return request == null || request.wantsAnswer || isError
                 ? Reply.answer(request, isError)
