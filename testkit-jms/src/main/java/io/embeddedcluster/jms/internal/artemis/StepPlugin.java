@@ -81,7 +81,6 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
                                     : port(session.getRemotingConnection().getRemoteAddress()),
                             session == null ? "" : ArtemisMessages.lane(message, session.getName()),
                             false,
-                            isOfClient(transaction, session),
                             ""))
                     .toList();
             if (sends.isEmpty()) {
@@ -121,7 +120,7 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
             listener.step(send);
             if (SEES_DROPS && message.isDropped()) {
                 listener.step(new MessageStep(
-                        Kind.REMOVED, send.queue(), send.message(), 0, "", false, false, "its address was full"));
+                        Kind.REMOVED, send.queue(), send.message(), 0, "", false, "its address was full"));
             }
         }
     }
@@ -200,7 +199,6 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
                 consumer == null ? 0 : port(consumer.getConnectionRemoteAddress()),
                 consumer == null ? "" : String.valueOf(consumer.getSequentialID()),
                 kind == Kind.DELIVERED && reference.getDeliveryCount() > 1,
-                consumer != null && isOfClient(transaction, server.getSessionByID(consumer.getSessionID())),
                 reason);
         if (transaction == null) {
             listener.step(step);
@@ -213,13 +211,6 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
     /** {@return the messages that an open transaction has acknowledged; the queue does not list them for all protocols} */
     Stream<MessageReference> inTransactions(Queue queue) {
         return inTransactions.stream().filter(reference -> reference.getQueue().equals(queue));
-    }
-
-    /** The broker also opens transactions of its own, for example to store the id of a message that may come again. */
-    private static boolean isOfClient(@Nullable Transaction transaction, @Nullable ServerSession session) {
-        return transaction != null
-                && session != null
-                && (transaction.getXid() != null || transaction.equals(session.getCurrentTransaction()));
     }
 
     private static void atEnd(Transaction transaction, Runnable atCommit, Runnable atAnyEnd) {

@@ -16,7 +16,7 @@ public record MessageStep(
         int clientPort,
         String lane,
         boolean isRedelivered,
-        boolean isTransacted,
+
         String reason) {
 
     /** The kind of a step. */

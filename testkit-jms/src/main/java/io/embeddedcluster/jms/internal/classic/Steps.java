@@ -61,14 +61,14 @@ final class Steps {
             fresh.computeIfAbsent(queue, first -> new LinkedHashMap<>()).put(stored.id(), stored);
         }
         String lane = port == 0 ? "" : ClassicMessages.lane(message);
-        listener.step(new MessageStep(Kind.SENT, queue, stored, port, lane, false, message.isInTransaction(), ""));
+        listener.step(new MessageStep(Kind.SENT, queue, stored, port, lane, false, ""));
     }
 
     void delivered(QueueName queue, MessageDispatch dispatch, int port) {
         StoredMessage message = StoredMessage.ofId(ClassicMessages.id(dispatch.getMessage()));
         String consumer = dispatch.getConsumerId().toString();
         listener.step(new MessageStep(
-                Kind.DELIVERED, queue, message, port, consumer, dispatch.getRedeliveryCounter() > 0, false, ""));
+                Kind.DELIVERED, queue, message, port, consumer, dispatch.getRedeliveryCounter() > 0, ""));
     }
 
     /** A message leaves its queue: now, or at the commit of the consumer's transaction. Each way out comes here. */
@@ -77,7 +77,7 @@ final class Steps {
         String reason = reason(ack, message);
         Kind kind = reason.isEmpty() ? Kind.ACKNOWLEDGED : Kind.REMOVED;
         int port = ack.getConsumerId() == null ? 0 : port(context);
-        MessageStep step = new MessageStep(kind, queue, id, port, "", false, ack.isInTransaction(), reason);
+        MessageStep step = new MessageStep(kind, queue, id, port, "", false, reason);
         if (ack.isInTransaction()) {
             context.getTransaction().addSynchronization(new AtCommit(step));
         } else {

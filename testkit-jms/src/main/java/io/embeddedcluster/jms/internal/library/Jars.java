@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files of some jars, in memory. So a jar inside a jar needs no temporary file, and nothing must be closed or deleted.
  *
+ * <p>The JDK's zip file system can also read a jar inside a jar. For the classes that a start of Artemis loads, it took twice the processor time of
+ * this class (300 ms against 150 ms in a new JVM). A start behind a node may take only half as long again as the library alone.
+ *
  * <p>Threading: one thread adds the jars, and then any thread reads.
  *
  * @spec https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT sections 4.3.7, 4.3.12 and 4.3.16

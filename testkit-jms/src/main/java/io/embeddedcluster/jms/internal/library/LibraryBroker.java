@@ -29,7 +29,8 @@ public final class LibraryBroker {
 
     /** Starts a broker that is down. The listener gets the result. */
     public void start(BrokerSpec spec, BrokerListener listener) {
-        Run run = new Run(spec, listener);
+        // The listener may ask this broker at once, so the run is known before it starts.
+        Run run = store.newRun(spec, listener);
         current.set(run);
         store.start(run);
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Run implements BrokerListener {
 
+    private final LibraryLoader loader;
     private final BrokerSpec spec;
     private final BrokerListener listener;
 
@@ -27,12 +28,13 @@ final class Run implements BrokerListener {
     private volatile boolean isEnding;
     private volatile boolean isUnseen;
 
-    Run(BrokerSpec spec, BrokerListener listener) {
+    Run(LibraryLoader loader, BrokerSpec spec, BrokerListener listener) {
+        this.loader = loader;
         this.spec = spec;
         this.listener = listener;
     }
 
-    void boot(LibraryLoader loader, Path folder) {
+    void boot(Path folder) {
         if (isEnding) {
             return;
         }
@@ -45,8 +47,7 @@ final class Run implements BrokerListener {
             broker = made;
             made.start();
         } catch (Exception | Error e) {
-            Throwable reason = e instanceof InvocationTargetException ? Objects.requireNonNullElse(e.getCause(), e) : e;
-            failed(reason instanceof LinkageError misfit ? loader.explain(misfit) : reason);
+            failed(e instanceof InvocationTargetException ? Objects.requireNonNullElse(e.getCause(), e) : e);
         }
     }
 
@@ -111,7 +112,9 @@ final class Run implements BrokerListener {
 
     @Override
     public void failed(Throwable reason) {
-        enter(State.FAILED, () -> listener.failed(reason));
+        enter(
+                State.FAILED,
+                () -> listener.failed(reason instanceof LinkageError misfit ? loader.explain(misfit) : reason));
     }
 
     private synchronized void enter(State next, Runnable report) {

@@ -2,6 +2,8 @@ package io.embeddedcluster.jms.internal.library;
 
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.jms.internal.bridge.BrokerListener;
+import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,6 +47,10 @@ final class Store {
         });
     }
 
+    Run newRun(BrokerSpec spec, BrokerListener listener) {
+        return new Run(loader, spec, listener);
+    }
+
     void start(Run run) {
         execute(() -> {
             line.add(run);
@@ -58,7 +64,7 @@ final class Store {
 
     private void bootNext() {
         if (!isClosed && !line.isEmpty()) {
-            line.element().boot(loader, folder);
+            line.element().boot(folder);
         }
     }
 

@@ -85,7 +85,7 @@ class ArtemisStepsTest {
             assertThat(artemis.bodies("orders")).containsExactly("order");
             session.commit();
 
-            assertSteps("SENT orders in a transaction", "DELIVERED orders", "ACKNOWLEDGED orders in a transaction");
+            assertSteps("SENT orders", "DELIVERED orders", "ACKNOWLEDGED orders");
             assertThat(artemis.steps).allMatch(step -> step.clientPort() == sent.clientPort() && step.clientPort() > 0);
             assertThat(artemis.steps)
                     .allMatch(step -> step.message().id().equals(sent.message().id()));
@@ -150,7 +150,7 @@ class ArtemisStepsTest {
             }
 
             assertSteps(
-                    "SENT orders in a transaction",
+                    "SENT orders",
                     "DELIVERED orders",
                     "DELIVERED orders again",
                     "SENT DLQ",
@@ -232,8 +232,8 @@ class ArtemisStepsTest {
     }
 
     private static String words(MessageStep step) {
-        return (step.kind() + " " + step.queue().destination() + (step.isRedelivered() ? " again" : "")
-                        + (step.isTransacted() ? " in a transaction" : "") + " " + step.reason())
+        return (step.kind() + " " + step.queue().destination() + (step.isRedelivered() ? " again" : "") + " "
+                        + step.reason())
                 .strip();
     }
 }

@@ -53,8 +53,7 @@ class MessageLedgerTest {
 
     private void store(QueueName queue, String id, String jmsId, String body, int port) {
         StoredMessage message = new StoredMessage(id, jmsId, Map.of(StoredMessage.BODY, body), true);
-        ledger.step(
-                term, new MessageStep(Kind.SENT, queue, message, port, port == 0 ? "" : "producer", false, false, ""));
+        ledger.step(term, new MessageStep(Kind.SENT, queue, message, port, port == 0 ? "" : "producer", false, ""));
     }
 
     private void store(String id, String body, Answer answer) {
@@ -64,7 +63,7 @@ class MessageLedgerTest {
     }
 
     private void step(Kind kind, String id, String consumer) {
-        ledger.step(term, new MessageStep(kind, ORDERS, StoredMessage.ofId(id), PORT, consumer, false, false, ""));
+        ledger.step(term, new MessageStep(kind, ORDERS, StoredMessage.ofId(id), PORT, consumer, false, ""));
     }
 
     private List<String> findingsIfOrdersHas(String... ids) {

@@ -155,7 +155,7 @@ class ClassicBrokerTest {
         session.commit();
 
         awaitSteps("SENT orders", "DELIVERED orders", "ACKNOWLEDGED orders");
-        assertThat(run.steps()).map(MessageStep::isTransacted).containsExactly(true, false, true);
+
         assertThat(bodies(ORDERS)).isEmpty();
     }
 
