@@ -60,14 +60,24 @@ final class Stomp implements Protocol {
             return 0;
         }
         if (head.headers().containsKey("content-length")) {
-            return head.bodyIndex()
-                    + 1L
-                    + Integer.parseUnsignedInt(head.get("content-length").strip());
+            return withLineFeed(
+                    waiting,
+                    head.bodyIndex()
+                            + 1L
+                            + Integer.parseUnsignedInt(
+                                    head.get("content-length").strip()));
         }
         int side = isOfClient ? 0 : 1;
         int end = indexOf(waiting, 0, Math.max(head.bodyIndex(), searchedBytes[side]));
         searchedBytes[side] = end < 0 ? waiting.limit() : 0;
-        return end + 1L;
+        return end < 0 ? 0 : withLineFeed(waiting, end + 1L);
+    }
+
+    /** The brokers end a frame with a line feed. If it comes apart from its frame, stomp.py can misread the next frame. */
+    private static long withLineFeed(ByteBuffer waiting, long sizeBytes) {
+        return sizeBytes > 0 && sizeBytes < waiting.limit() && waiting.get((int) sizeBytes) == '\n'
+                ? sizeBytes + 1
+                : sizeBytes;
     }
 
     private static boolean isHeartbeat(ByteBuffer bytes) {
