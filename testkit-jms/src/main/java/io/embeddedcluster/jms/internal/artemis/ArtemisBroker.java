@@ -13,12 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.activemq.artemis.api.core.ActiveMQDisconnectedException;
 import org.apache.activemq.artemis.api.core.client.ActiveMQClient;
 import org.apache.activemq.artemis.core.postoffice.QueueBinding;
 import org.apache.activemq.artemis.core.remoting.impl.netty.SharedEventLoopGroup;
 import org.apache.activemq.artemis.core.server.Queue;
-import org.apache.activemq.artemis.spi.core.protocol.RemotingConnection;
 import org.jspecify.annotations.Nullable;
 
 /** One run of Artemis, alone or as one {@link Replica} of a pair. */
@@ -69,21 +67,13 @@ public final class ArtemisBroker implements Broker {
     }
 
     @Override
-    public void createQueue(String name) throws Exception {
-        server().createQueue(ArtemisConfiguration.queue(name), true);
-    }
-
-    @Override
     public Map<QueueName, QueueCounts> queues() {
         Map<QueueName, QueueCounts> queues = new LinkedHashMap<>();
         clientQueues()
                 .forEach(queue -> queues.put(
                         ArtemisMessages.name(queue),
-                        new QueueCounts(
-                                queue.getMessageCount(),
-                                queue.getDeliveringCount(),
-                                queue.getConsumerCount(),
-                                queue.isDurable())));
+                        new QueueCounts(queue.getMessageCount(), queue.getConsumerCount(), queue.isDurable())));
+
         return queues;
     }
 
@@ -104,29 +94,6 @@ public final class ArtemisBroker implements Broker {
     @Override
     public List<StoredMessage> messages(QueueName name) {
         return find(name).map(server()::messages).orElse(List.of());
-    }
-
-    @Override
-    public void delete(QueueName name) throws Exception {
-        Optional<Queue> queue = find(name);
-        if (queue.isPresent()) {
-            server().destroyQueue(queue.get().getName(), null, false, true, true);
-        }
-        // Without these two queues, the broker would drop dead letters and expired messages.
-        createQueue(ArtemisConfiguration.DEAD_LETTERS);
-        createQueue(ArtemisConfiguration.EXPIRED);
-    }
-
-    @Override
-    public boolean closeConnection(int clientPort) {
-        Optional<RemotingConnection> connection = server().getRemotingService().getConnections().stream()
-                .filter(candidate -> StepPlugin.port(candidate.getRemoteAddress()) == clientPort)
-                .findAny();
-        connection.ifPresent(found -> {
-            found.fail(new ActiveMQDisconnectedException("an operator has closed the connection"));
-            server().getRemotingService().removeConnection(found.getID());
-        });
-        return connection.isPresent();
     }
 
     @Override

@@ -28,8 +28,8 @@ import org.apache.activemq.artemis.json.JsonArray;
 final class ArtemisConfiguration {
 
     static final String ACCEPTOR = "artemis";
-    static final String DEAD_LETTERS = "DLQ";
-    static final String EXPIRED = "ExpiryQueue";
+    private static final String DEAD_LETTERS = "DLQ";
+    private static final String EXPIRED = "ExpiryQueue";
 
     private static final String ACCEPTOR_ADDRESS =
             "tcp://127.0.0.1:0?protocols=CORE,AMQP,STOMP,OPENWIRE;useEpoll=false;useKQueue=false;remotingThreads=3;quietPeriod=0;"
@@ -89,7 +89,7 @@ final class ArtemisConfiguration {
         return configuration;
     }
 
-    static QueueConfiguration queue(String name) {
+    private static QueueConfiguration queue(String name) {
         return QueueConfiguration.of(name).setRoutingType(RoutingType.ANYCAST).setDurable(true);
     }
 

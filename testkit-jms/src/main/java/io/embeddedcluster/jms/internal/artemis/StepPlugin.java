@@ -238,7 +238,7 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
     private void guarded(Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             listener.failed(e);
         }
     }

@@ -14,20 +14,11 @@ public interface Broker {
     /** Starts the library on the data in the folder. It may return before the broker {@linkplain BrokerListener#activated serves}. */
     void start() throws Exception;
 
-    /** Creates a durable queue, unless the queue exists. */
-    void createQueue(String name) throws Exception;
-
     /** {@return the queues and the subscriptions of topics, without the broker's own} */
     Map<QueueName, QueueCounts> queues() throws Exception;
 
     /** {@return the messages that no consumer has finished, oldest first; empty if there is no such queue} */
     List<StoredMessage> messages(QueueName queue) throws Exception;
-
-    /** Deletes a queue or a subscription with its messages, if it exists. */
-    void delete(QueueName queue) throws Exception;
-
-    /** Closes the connection that comes from this port, as an operator does, and returns whether the broker had it. */
-    boolean closeConnection(int clientPort) throws Exception;
 
     /**
      * Tells the broker that it is killed. Its connections close next, and then its folder is copied. A killed process could not react to

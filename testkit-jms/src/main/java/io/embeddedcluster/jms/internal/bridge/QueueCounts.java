@@ -4,7 +4,6 @@ package io.embeddedcluster.jms.internal.bridge;
  * The state of a queue or a subscription.
  *
  * @param messageCount the messages that no consumer has finished
- * @param deliveringCount the part of these messages that consumers have now
  * @param isDurable whether the queue outlives its consumers and a restart
  */
-public record QueueCounts(long messageCount, long deliveringCount, int consumerCount, boolean isDurable) {}
+public record QueueCounts(long messageCount, int consumerCount, boolean isDurable) {}

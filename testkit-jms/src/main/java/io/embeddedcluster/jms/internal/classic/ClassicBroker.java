@@ -20,8 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.activemq.broker.BrokerPlugin;
 import org.apache.activemq.broker.BrokerService;
-import org.apache.activemq.broker.ConnectionContext;
-import org.apache.activemq.broker.TransportConnection;
 import org.apache.activemq.broker.TransportConnector;
 import org.apache.activemq.broker.region.Destination;
 import org.apache.activemq.broker.region.DestinationFilter;
@@ -36,7 +34,6 @@ import org.apache.activemq.broker.region.policy.SharedDeadLetterStrategy;
 import org.apache.activemq.command.ActiveMQDestination;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTopic;
-import org.apache.activemq.command.RemoveSubscriptionInfo;
 import org.apache.activemq.transport.amqp.AmqpInactivityMonitor;
 import org.jspecify.annotations.Nullable;
 
@@ -96,11 +93,6 @@ public final class ClassicBroker implements Broker {
     }
 
     @Override
-    public void createQueue(String name) throws Exception {
-        service.getDestination(new ActiveMQQueue(name));
-    }
-
-    @Override
     public Map<QueueName, QueueCounts> queues() {
         Map<QueueName, QueueCounts> counts = new LinkedHashMap<>();
         all(Queue.class).forEach(queue -> {
@@ -109,20 +101,13 @@ public final class ClassicBroker implements Broker {
                     QueueName.ofQueue(queue.getName()),
                     new QueueCounts(
                             numbers.getMessages().getCount(),
-                            numbers.getInflight().getCount(),
                             (int) numbers.getConsumers().getCount(),
                             true));
         });
         subscriptions().forEach((name, durable) -> {
             DurableTopicSubscription consumer = durable.subscription();
-            long deliveringCount = consumer.getDispatchedQueueSize();
-            counts.put(
-                    name,
-                    new QueueCounts(
-                            consumer.getPendingQueueSize() + deliveringCount,
-                            deliveringCount,
-                            consumer.isActive() ? 1 : 0,
-                            true));
+            long messageCount = (long) consumer.getPendingQueueSize() + consumer.getDispatchedQueueSize();
+            counts.put(name, new QueueCounts(messageCount, consumer.isActive() ? 1 : 0, true));
         });
         return counts;
     }
@@ -166,31 +151,6 @@ public final class ClassicBroker implements Broker {
         Set<String> freshIds = fresh.stream().map(StoredMessage::id).collect(Collectors.toSet());
         return Stream.concat(stored.stream().filter(message -> !freshIds.contains(message.id())), fresh.stream())
                 .toList();
-    }
-
-    @Override
-    public void delete(QueueName name) throws Exception {
-        ConnectionContext admin = service.getAdminConnectionContext();
-        Durable durable = subscriptions().get(name);
-        if (durable != null) {
-            RemoveSubscriptionInfo removal = new RemoveSubscriptionInfo();
-            removal.setClientId(durable.subscription().getSubscriptionKey().getClientId());
-            removal.setSubscriptionName(
-                    durable.subscription().getSubscriptionKey().getSubscriptionName());
-            service.getBroker().removeSubscription(admin, removal);
-        } else if (queue(name).isPresent()) {
-            // With a time limit above 0, the broker also deletes a queue that has consumers.
-            service.getBroker().removeDestination(admin, new ActiveMQQueue(name.destination()), 1);
-        }
-    }
-
-    @Override
-    public boolean closeConnection(int clientPort) {
-        List<TransportConnection> found = service.getTransportConnectors().get(0).getConnections().stream()
-                .filter(connection -> Steps.port(connection.getRemoteAddress()) == clientPort)
-                .toList();
-        found.forEach(TransportConnection::stopAsync);
-        return !found.isEmpty();
     }
 
     @Override

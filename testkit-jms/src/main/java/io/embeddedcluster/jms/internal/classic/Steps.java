@@ -5,6 +5,7 @@ import io.embeddedcluster.jms.internal.bridge.MessageStep;
 import io.embeddedcluster.jms.internal.bridge.MessageStep.Kind;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,14 +35,11 @@ final class Steps {
         this.listener = listener;
     }
 
-    /** {@return the port at the end of an address such as {@code tcp://127.0.0.1:1234}} */
-    static int port(String address) {
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-    }
-
     /** {@return the port of a client, or 0 for the broker itself} */
     static int port(ConnectionContext context) {
-        return context.getConnection() instanceof TransportConnection client ? port(client.getRemoteAddress()) : 0;
+        return context.getConnection() instanceof TransportConnection client
+                ? URI.create(client.getRemoteAddress()).getPort()
+                : 0;
     }
 
     void connected(String connectionId, int port) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The libraries of real brokers, and where their jars are. */
 public enum Library {
     /** Apache Artemis. */
-    ARTEMIS("Artemis", "artemis.ArtemisBroker", "artemis-server", "2.50"),
+    ARTEMIS("Artemis", "artemis.ArtemisBroker", "artemis-server", "2.40"),
     /** Apache ActiveMQ Classic. */
     CLASSIC("ActiveMQ Classic", "classic.ClassicBroker", "activemq-broker", "6.1");
 

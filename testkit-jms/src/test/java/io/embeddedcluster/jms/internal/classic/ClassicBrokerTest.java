@@ -248,7 +248,7 @@ class ClassicBrokerTest {
         assertThat(bodies(AUDIT)).containsExactly("b");
         assertThat(bodies(new QueueName("news", "app.other"))).containsExactly("a", "b");
         assertThat(bodies(new QueueName("news", "app.none"))).isEmpty();
-        assertThat(broker.ask(Broker::queues).orElseThrow()).containsEntry(AUDIT, new QueueCounts(1, 0, 0, true));
+        assertThat(broker.ask(Broker::queues).orElseThrow()).containsEntry(AUDIT, new QueueCounts(1, 0, true));
         later.unsubscribe("audit");
         assertThat(run.deletedQueues()).containsExactly(AUDIT);
     }

@@ -56,11 +56,11 @@ class LibraryTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(fromHome(JmsBroker.ARTEMIS)::start)
                 .withMessage("embeddedjms.artemis.home: " + home
-                        + " has no jar artemis-server (expected: the folder of Artemis 2.50 or newer)");
+                        + " has no jar artemis-server (expected: the folder of Artemis 2.40 or newer)");
     }
 
     @ParameterizedTest
-    @CsvSource({"ARTEMIS, artemis-server, 2.9.0, Artemis 2.50", "CLASSIC, activemq-broker, 5.19.7, ActiveMQ Classic 6.1"
+    @CsvSource({"ARTEMIS, artemis-server, 2.9.0, Artemis 2.40", "CLASSIC, activemq-broker, 5.19.7, ActiveMQ Classic 6.1"
     })
     void oldLibraryIsRefused(JmsBroker broker, String artifact, String version, String oldest) throws IOException {
         writeJar("lib", artifact, version);
