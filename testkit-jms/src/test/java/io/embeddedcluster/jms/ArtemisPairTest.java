@@ -190,7 +190,7 @@ class ArtemisPairTest {
     private void awaitActive(ClusterNode broker) {
         cluster.await().until(broker + " is active", () -> {
             readJournal();
-            return active.equals(Set.of("broker-" + broker.id()));
+            return active.equals(Set.of(broker.toString()));
         });
         load.awaitProgress();
     }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public final class LockNode implements NodeProgram {
 
     /** The name of the node. */
-    public static final NodeName NAME = new NodeName("lock");
+    public static final NodeName NAME = new NodeName("jms-lock");
 
     /** How long a broker keeps the lock after a wish. */
     static final Duration LEASE = Duration.ofSeconds(2);
