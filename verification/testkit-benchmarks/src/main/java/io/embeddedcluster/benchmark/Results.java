@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 
 /** The measured values, line by line. */
 final class Results {
@@ -65,7 +66,9 @@ final class Results {
             OptionalDouble theirs = median(peer);
             return peer == peer.ours() || ours.isEmpty() || theirs.isEmpty()
                     ? OptionalDouble.empty()
-                    : OptionalDouble.of(unit.ratio(ours.getAsDouble(), theirs.getAsDouble()));
+                    : DoubleStream.of(unit.ratio(ours.getAsDouble(), theirs.getAsDouble()))
+                            .filter(Double::isFinite)
+                            .findFirst();
         }
     }
 }
