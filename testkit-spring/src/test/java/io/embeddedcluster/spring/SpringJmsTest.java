@@ -104,6 +104,7 @@ class SpringJmsTest {
             classes = Shipper.class,
             properties = {"spring.activemq.brokerUrl=ssl://127.0.0.1:0?verifyHostName=false&jms.useAsyncSend=true"})
     @EmbeddedJms(broker = JmsBroker.CLASSIC)
+    @Tag("versions")
     class ClassicWithTheUrlOfProduction extends Shipping {
         @Test
         void applicationKeepsItsOptions(JmsCluster jms) {
