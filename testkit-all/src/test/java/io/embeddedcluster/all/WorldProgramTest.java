@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -81,12 +82,23 @@ class WorldProgramTest {
     }
 
     @Test
+    @Tag("comparison")
+    void jmsBrokerJoinsTheWorld() throws Exception {
+        Result result = run("start kafka jms --broker classic --queue orders", "active", "messages orders", "check");
+
+        assertThat(result.lines())
+                .anyMatch(line -> line.startsWith("jms.url=failover:"))
+                .contains("ok jms-1", "ok []");
+        assertThat(result.status()).isZero();
+    }
+
+    @Test
     void startWithoutASystemNamesTheSystems() throws Exception {
         Result result = run("start");
 
         assertThat(result.lines().get(0))
                 .startsWith("systems: [] (expected: some of ")
-                .contains("kafka", "redis");
+                .contains("kafka", "redis", "jms");
         assertThat(result.status()).isEqualTo(2);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * broker has one port for all its protocols, and needs no login.
  *
  * <p>A question about a queue takes the name of a queue, or {@code topic/subscription} for a subscription as {@link #queues()} lists it. The questions
- * wait some seconds for an active broker, and then throw an {@link IllegalStateException}.
+ * wait half a minute for an active broker, and then throw an {@link IllegalStateException}.
  *
  * <p>Threading: any thread.
  */

@@ -26,6 +26,11 @@ class ArchitectureTest extends ModuleRules {
                 .or(simpleName("InjectedFactory"));
     }
 
+    @Override
+    protected DescribedPredicate<JavaClass> haveTheirOwnNetty() {
+        return resideInAnyPackage(IN_THE_LOADER);
+    }
+
     @Test
     void onlyAdaptersLinkToABrokerOrAClient() {
         noClasses()

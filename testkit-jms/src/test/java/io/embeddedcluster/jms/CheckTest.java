@@ -152,7 +152,7 @@ class CheckTest {
         assertThat(jms.check().summary())
                 .contains(
                         " 1 lost, 0 stored twice",
-                        "message \"a hat\" is lost from orders: broker-1 was killed, and the message or its subscription was not persistent");
+                        "message \"a hat\" is lost from orders: jms-1 was killed, and the message or its subscription was not persistent");
         assertThat(jms.history().findings()).singleElement().satisfies(finding -> {
             assertThat(finding.client()).isEqualTo("shop");
             assertThat(finding.causes()).map(JournalEntry::kind).contains("kill");
@@ -345,8 +345,7 @@ class CheckTest {
                             "doubled-effect: \"a coat\" was shipped twice: it came into orders once, and was delivered twice");
             assertThat(jms.check().summary())
                     .contains(
-                            "1 delivered again",
-                            "broker-1 was killed before it had an acknowledgement of client shipper");
+                            "1 delivered again", "jms-1 was killed before it had an acknowledgement of client shipper");
         }
     }
 }

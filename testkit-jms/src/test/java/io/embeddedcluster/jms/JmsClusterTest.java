@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +47,7 @@ class JmsClusterTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(JmsCluster.builder().broker(JmsBroker.CLASSIC).port(taken.getLocalPort())::start)
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageStartingWith("broker-1 cannot take 127.0.0.1:" + taken.getLocalPort());
+                    .hasMessageStartingWith("jms-1 cannot take 127.0.0.1:" + taken.getLocalPort());
         }
     }
 
@@ -87,10 +89,23 @@ class JmsClusterTest {
             assertThatThrownBy(jms::lock).hasMessageContaining("(expected: a pair of Artemis brokers)");
             assertThatThrownBy(() -> jms.messages("nothing"))
                     .hasMessageStartingWith("queue: nothing (expected: one of [");
+        }
+    }
+
+    @Test
+    @Tag("comparison")
+    void questionWaitsForABrokerAndThenSaysWhatIsMissing() {
+        try (JmsCluster jms =
+                JmsCluster.builder().broker(JmsBroker.CLASSIC).queue("orders").start()) {
+            ClusterNode broker = jms.active();
             broker.kill();
             assertThatThrownBy(jms::check)
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessage("no broker is active (expected: a running broker)");
+
+            CompletableFuture<List<String>> answer = CompletableFuture.supplyAsync(() -> jms.messages("orders"));
+            broker.start();
+            assertThat(answer.join()).isEmpty();
         }
     }
 

@@ -103,6 +103,11 @@ public abstract class ModuleRules {
         return DescribedPredicate.alwaysFalse();
     }
 
+    /** {@return the classes that run in the class loader of a foreign server, which has a Netty of its own} */
+    protected DescribedPredicate<JavaClass> haveTheirOwnNetty() {
+        return DescribedPredicate.alwaysFalse();
+    }
+
     /** {@return the packages below {@code io.embeddedcluster}, top first; a package may use only those below it. Empty for any order without circles} */
     protected List<String> layers() {
         return List.of();
@@ -329,7 +334,8 @@ public abstract class ModuleRules {
     @Test
     final void nettyStaysInTheLiveHost() {
         noClasses()
-                .that(DescribedPredicate.not(resideInAPackage("io.embeddedcluster.internal.host.live..")))
+                .that(DescribedPredicate.not(resideInAPackage("io.embeddedcluster.internal.host.live..")
+                        .or(haveTheirOwnNetty())))
                 .should(dependOnClassesThat(resideInAPackage("io.netty..")))
                 .allowEmptyShould(true)
                 .check(code());

@@ -168,6 +168,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
         isListening = false;
     }
 
+    /** The JDK would send the end of an ordinary close before it closes the port, so the clients get a reset. */
     private void resign(String how) {
         stopServing(how);
         List.copyOf(clients.values()).forEach(RelayedConnection::reset);
@@ -201,8 +202,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     @Override
     public void ended() {
         seat.broker().kill();
-        stopServing("was killed");
-        clients.values().forEach(RelayedConnection::ended);
+        resign("was killed");
     }
 
     private record Refused() implements StreamHandler {

@@ -153,7 +153,7 @@ public final class JmsEngine extends LiveEngine {
     }
 
     private static NodeName nameOf(int number) {
-        return new NodeName("broker-" + number);
+        return new NodeName("jms-" + number);
     }
 
     private static BrokerNode.Partner partner(NodeSlot<?> slot, int programPort) {
@@ -279,9 +279,7 @@ public final class JmsEngine extends LiveEngine {
     private <T> T awaitActive(BiFunction<Integer, Term, Optional<T>> question) {
         Supplier<Optional<T>> once = () -> {
             requireOpen();
-            if (slots.stream().noneMatch(NodeSlot::isRunning)) {
-                throw noActiveBroker();
-            }
+
             return IntStream.range(0, slots.size())
                     .boxed()
                     .flatMap(index -> term(index)

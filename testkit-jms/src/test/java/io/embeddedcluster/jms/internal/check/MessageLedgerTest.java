@@ -31,7 +31,7 @@ class MessageLedgerTest {
     private Traffic client;
 
     MessageLedgerTest() {
-        activate("broker-1");
+        activate("jms-1");
     }
 
     private void activate(String node) {
@@ -42,7 +42,7 @@ class MessageLedgerTest {
 
     private void failOver() {
         term.end("was killed");
-        activate("broker-2");
+        activate("jms-2");
     }
 
     private Send send(String messageId) {
@@ -84,8 +84,8 @@ class MessageLedgerTest {
 
         assertThat(findingsIfOrdersHas("4"))
                 .containsExactly(
-                        "BROKEN lost-message: message \"a coat\" is lost from orders: broker-1 was killed, although the message was persistent and confirmed",
-                        "ALLOWED lost-message: message \"a shoe\" is lost from orders: broker-1 was killed, and the node had seen no confirmation of the message");
+                        "BROKEN lost-message: message \"a coat\" is lost from orders: jms-1 was killed, although the message was persistent and confirmed",
+                        "ALLOWED lost-message: message \"a shoe\" is lost from orders: jms-1 was killed, and the node had seen no confirmation of the message");
         assertThat(ledger.summary()).startsWith("2 confirmed messages, 2 lost, 0 stored twice");
     }
 
@@ -132,7 +132,7 @@ class MessageLedgerTest {
 
         assertThat(findingsIfOrdersHas("1", "3", "4", "5", "6"))
                 .containsExactly(
-                        "ALLOWED duplicate-message: message \"a coat\" came into orders twice: broker-1 had stored it, but its confirmation never left");
+                        "ALLOWED duplicate-message: message \"a coat\" came into orders twice: jms-1 had stored it, but its confirmation never left");
     }
 
     @Test

@@ -48,18 +48,18 @@ class JmsProgramTest {
                     .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
             assertThat(keys).containsKeys("jms.nodes", "jms.openwire.url", "jms.amqp.url");
 
-            assertThat(ask.apply("serve-and-crash broker-1 send once queue=orders"))
+            assertThat(ask.apply("serve-and-crash jms-1 send once queue=orders"))
                     .startsWith("ok ");
             try (JMSContext shop = new ActiveMQConnectionFactory(keys.get("jms.url")).createContext()) {
                 shop.createProducer().send(shop.createQueue("orders"), "a coat");
             }
 
-            assertThat(ask.apply("active")).isEqualTo("ok broker-2");
+            assertThat(ask.apply("active")).isEqualTo("ok jms-2");
             assertThat(ask.apply("messages orders")).isEqualTo("ok [\"a coat\"]");
             assertThat(ask.apply("queues")).contains("\"orders\"");
-            assertThat(ask.apply("pause broker-2"))
-                    .startsWith("error pause of broker-2 is not supported by ActiveMQ Classic");
-            assertThat(ask.apply("start broker-1")).startsWith("ok");
+            assertThat(ask.apply("pause jms-2"))
+                    .startsWith("error pause of jms-2 is not supported by ActiveMQ Classic");
+            assertThat(ask.apply("start jms-1")).startsWith("ok");
             assertThat(ask.apply("await recovered")).isEqualTo("ok");
             assertThat(ask.apply("check")).startsWith("ok ").contains("1 confirmed messages, 0 lost");
             assertThat(ask.apply("quit")).isEqualTo("ok");

@@ -398,9 +398,9 @@ public final class NodeSlot<P extends NodeProgram> {
         }
     }
 
-    /** Refuses clients while the server of the node has not opened its port, or accepts them again. Returns at once. Threading: any thread. */
+    /** Refuses clients while the server has not opened its port, or accepts them again. Threading: the node's loop, or before its first start. */
     public void shutPorts(boolean areShut, Runnable done) {
-        machine.execute(() -> machine.shutPorts(areShut, done));
+        machine.shutPorts(areShut, done);
     }
 
     /** As {@link #shutPorts} for the port with this number. */
