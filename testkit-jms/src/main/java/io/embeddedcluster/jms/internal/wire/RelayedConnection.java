@@ -69,11 +69,6 @@ public final class RelayedConnection implements StreamHandler {
         requests.end();
     }
 
-    /** The node has ended, so all answers that wait are lost. */
-    public void ended() {
-        loseAnswers();
-    }
-
     /** Ends the connection at once, as the broker does when it has heard nothing from the client for too long. */
     public void reset() {
         loseAnswers();
