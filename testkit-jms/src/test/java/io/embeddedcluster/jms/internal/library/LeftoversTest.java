@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -134,6 +135,7 @@ class LeftoversTest {
                 .untilAsserted(() -> {
                     assertThat(Thread.getAllStackTraces().keySet())
                             .filteredOn(thread -> !before.contains(thread))
+                            .map(thread -> thread.getName() + " " + Arrays.toString(thread.getStackTrace()))
                             .as("new threads")
                             .isEmpty();
                     pollCachesOfSerialization();
