@@ -121,5 +121,10 @@ public final class ArtemisBroker implements Broker {
     public void releaseSharedThreads() {
         ActiveMQClient.clearThreadPools();
         SharedEventLoopGroup.forceShutdown();
+        // A primary that has stopped while its backup copied it still waits for the end of this copy.
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("async-replication-thread"))
+                .filter(thread -> getClass().getClassLoader().equals(thread.getContextClassLoader()))
+                .forEach(Thread::interrupt);
     }
 }

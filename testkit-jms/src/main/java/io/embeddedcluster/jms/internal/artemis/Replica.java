@@ -124,7 +124,8 @@ final class Replica {
     }
 
     private void report(Role role) {
-        if (!role.equals(reported)) {
+        // Not the equals of the record: its code in the JDK would keep the class loader of the library.
+        if (!role.port().equals(reported.port()) || role.canTakeOver() != reported.canTakeOver()) {
             reported = role;
             role.port().ifPresentOrElse(listener::activated, () -> listener.waiting(role.canTakeOver()));
         }
