@@ -15,6 +15,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -24,36 +25,31 @@ class JmsChaosTest {
 
     @ChaosTest(runs = 4, everyMillis = 50, shrinkSeconds = 0)
     @EmbeddedJms(nodes = 2, queues = "orders")
-    void artemisPairLosesNoOrder(Storm storm, JmsCluster jms, ConnectionFactory factory, World world)
-            throws JMSException {
+    void artemisPairLosesNoOrder(Storm storm, JmsCluster jms, ConnectionFactory factory, World world) {
         shipsDuring(storm, jms, factory, world);
     }
 
     @ChaosTest(runs = 4, everyMillis = 50, shrinkSeconds = 0)
     @EmbeddedJms(broker = JmsBroker.CLASSIC, nodes = 2, queues = "orders")
-    void classicPairLosesNoOrder(Storm storm, JmsCluster jms, ConnectionFactory factory, World world)
-            throws JMSException {
+    void classicPairLosesNoOrder(Storm storm, JmsCluster jms, ConnectionFactory factory, World world) {
         shipsDuring(storm, jms, factory, world);
     }
 
     @ChaosTest(runs = 2, everyMillis = 50, shrinkSeconds = 0)
     @EmbeddedJms(queues = "orders")
-    void artemisAloneLosesNoOrderOfAmqp(Storm storm, JmsCluster jms, World world) throws JMSException {
+    void artemisAloneLosesNoOrderOfAmqp(Storm storm, JmsCluster jms, World world) {
         shipsDuring(storm, jms, new org.apache.qpid.jms.JmsConnectionFactory(jms.amqpUrl()), world);
     }
 
-    private static void shipsDuring(Storm storm, JmsCluster jms, ConnectionFactory factory, World world)
-            throws JMSException {
+    private static void shipsDuring(Storm storm, JmsCluster jms, ConnectionFactory factory, World world) {
         Effects<String> accepted = world.effects("accepted");
         Effects<String> shipped = world.effects("shipped");
-        try (Connection shipper = factory.createConnection();
-                Connection shop = factory.createConnection()) {
-            Session orders = shipper.createSession(false, Session.AUTO_ACKNOWLEDGE);
-            orders.createConsumer(orders.createQueue("orders")).setMessageListener(order -> ship(order, shipped));
-            shipper.start();
-            List<Session> sessions = List.of(
-                    shop.createSession(false, Session.AUTO_ACKNOWLEDGE),
-                    shop.createSession(true, Session.SESSION_TRANSACTED));
+        List<Session> sessions = new ArrayList<>();
+        List<Connection> connections = new ArrayList<>();
+        jms.await()
+                .atMost(Duration.ofMinutes(2))
+                .until("the application has started", () -> start(factory, shipped, sessions, connections));
+        try {
             for (int number = 0; storm.lastsFor(5) || accepted.count() == 0; number++) {
                 if (send(sessions.get(number % 2), "order " + number)) {
                     accepted.add("order " + number);
@@ -65,11 +61,43 @@ class JmsChaosTest {
                     .until(
                             "all orders are shipped",
                             () -> jms.messages("orders").isEmpty());
+        } finally {
+            close(connections);
         }
 
         shipped.check().atLeastOnce(accepted);
         shipped.check().atLeastOnce("orders");
         assertThat(jms.check().summary()).contains(" 0 lost");
+    }
+
+    /** The storm has begun, so the start can fail too. */
+    private static boolean start(
+            ConnectionFactory factory, Effects<String> shipped, List<Session> sessions, List<Connection> connections) {
+        try {
+            connections.add(factory.createConnection());
+            connections.add(factory.createConnection());
+            Session orders = connections.get(0).createSession(false, Session.AUTO_ACKNOWLEDGE);
+            orders.createConsumer(orders.createQueue("orders")).setMessageListener(order -> ship(order, shipped));
+            connections.get(0).start();
+            Connection shop = connections.get(1);
+            return sessions.addAll(List.of(
+                    shop.createSession(false, Session.AUTO_ACKNOWLEDGE),
+                    shop.createSession(true, Session.SESSION_TRANSACTED)));
+        } catch (JMSException failure) {
+            close(connections);
+            return false;
+        }
+    }
+
+    private static void close(List<Connection> connections) {
+        for (Connection connection : connections) {
+            try {
+                connection.close();
+            } catch (JMSException broken) {
+                // The client has closed its socket nevertheless.
+            }
+        }
+        connections.clear();
     }
 
     private static void ship(Message order, Effects<String> shipped) {
