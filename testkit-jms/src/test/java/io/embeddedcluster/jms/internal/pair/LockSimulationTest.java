@@ -59,7 +59,7 @@ class LockSimulationTest {
             }
             world.network(NetworkConditions.GOOD);
             long sequence = confirmedSequence;
-            run(10_000);
+            world.runUntil(() -> checkAfterEvent() || confirmedSequence > sequence, Duration.ofSeconds(10));
             assertThat(confirmedSequence).as("the sequence after the faults").isGreaterThan(sequence);
         }
 
