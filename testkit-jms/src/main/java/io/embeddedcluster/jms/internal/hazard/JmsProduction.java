@@ -3,6 +3,7 @@ package io.embeddedcluster.jms.internal.hazard;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.Production;
@@ -181,9 +182,26 @@ final class JmsProduction extends Production {
     public List<String> factsOfUndoneWork() {
         Stream<String> ofConsumers = engine.queuesNow().stream()
                 .flatMap(queues -> consumed().flatMap(destination -> facts(destination, queues)));
-        return Stream.concat(losses().limit(1).map(Finding::story), ofConsumers)
+        return Stream.of(losses().limit(1).map(Finding::story), ofConsumers, blindProducers())
+                .flatMap(facts -> facts)
                 .limit(MOST_FACTS)
                 .toList();
+    }
+
+    /** A producer that waits for its receipts has only one send without a receipt. In a transaction, the commit brings the receipt. */
+    private Stream<String> blindProducers() {
+        return engine.history().operations().stream()
+                .filter(operation -> operation.function().matches("send|commit"))
+                .collect(Collectors.groupingBy(Operation::client, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(own -> own.size() > 1
+                        && own.stream()
+                                .allMatch(operation ->
+                                        operation.function().equals("send") && operation.outcome() == Outcome.INFO))
+                .limit(1)
+                .map(own -> "client " + own.get(0).client() + " has sent " + own.size()
+                        + " messages without any receipt, so it cannot know which of them have arrived");
     }
 
     /** {@return why the consumers of a queue or topic can lack messages} */
