@@ -69,11 +69,6 @@ public final class RelayedConnection implements StreamHandler {
         requests.end();
     }
 
-    /** Ends the connection to the broker, and does not tell the client yet. */
-    public void leaveBroker() {
-        broker.close();
-    }
-
     /** Ends the connection at once, as the broker does when it has heard nothing from the client for too long. */
     public void reset() {
         loseAnswers();
