@@ -36,6 +36,10 @@
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-jms</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-zeromq</artifactId>
+    </dependency>
     <!-- What these modules leave to the user. -->
     <dependency>
       <groupId>info.picocli</groupId>

@@ -64,6 +64,11 @@
         <artifactId>testkit-jms-classic</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-zeromq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

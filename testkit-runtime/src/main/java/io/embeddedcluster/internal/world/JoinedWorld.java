@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -105,14 +106,37 @@ public final class JoinedWorld implements World {
     }
 
     @Override
-    public synchronized ServiceLink link(String name, String address) {
+    public ServiceLink link(String name, String address) {
+        return new LinkHandle(addLink(
+                name, seed -> LinkHandle.clusterOf(name, new LinkEngine(name, Relay.resolveUpstream(address), seed))));
+    }
+
+    /**
+     * Returns the inside of a world.
+     *
+     * @throws IllegalArgumentException if the testkit has not made this world
+     */
+    public static JoinedWorld of(World world) {
+        if (world instanceof JoinedWorld joined) {
+            return joined;
+        }
+        throw new IllegalArgumentException(world.getClass() + " (expected: a world that the testkit has made)");
+    }
+
+    /**
+     * Starts a link of any protocol that ends with this world.
+     *
+     * @param start gets the seed of the world
+     * @throws IllegalArgumentException if the name is taken or is no word
+     */
+    public synchronized <L extends RunningCluster> L addLink(String name, LongFunction<L> start) {
         requireNew("link", name, "db");
-        EngineHandle link = LinkHandle.clusterOf(name, new LinkEngine(name, Relay.resolveUpstream(address), seed()));
+        L link = start.apply(seed());
         add(link);
         if (toxiproxy != null) {
             whenClosed.add(toxiproxy.add(link));
         }
-        return new LinkHandle(link);
+        return link;
     }
 
     /** Starts the instances without the lock, because a factory can use the world. */
@@ -140,16 +164,29 @@ public final class JoinedWorld implements World {
 
     private void requireNew(String what, String name, String example) {
         requireOpen();
-        if (!NAME.matcher(name).matches()
-                || name.equals(LinkName.CLIENT)
-                || name.equals("cluster")
-                || timeline.nodeNames().stream().anyMatch(node -> node.matches(name + "(-\\d+)?"))
+        requireWord(what, name, example);
+        if (timeline.nodeNames().stream().anyMatch(node -> node.matches(name + "(-\\d+)?"))
                 || applications()
                         .anyMatch(
                                 application -> application.application().name().equals(name))) {
-            throw new IllegalArgumentException(what + ": \"" + name + "\" (expected: a word in lower case, such as "
-                    + example + ", that names no node, link or application)");
+            throw badName(what, name, example);
         }
+    }
+
+    /**
+     * Checks the name of a link or an application.
+     *
+     * @throws IllegalArgumentException if the name is no word, or is reserved
+     */
+    public static void requireWord(String what, String name, String example) {
+        if (!NAME.matcher(name).matches() || name.equals(LinkName.CLIENT) || name.equals("cluster")) {
+            throw badName(what, name, example);
+        }
+    }
+
+    private static IllegalArgumentException badName(String what, String name, String example) {
+        return new IllegalArgumentException(what + ": \"" + name + "\" (expected: a word in lower case, such as "
+                + example + ", that names no node, link or application)");
     }
 
     private Stream<ApplicationEngine> applications() {

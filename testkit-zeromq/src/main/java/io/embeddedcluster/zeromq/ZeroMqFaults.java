@@ -1,0 +1,37 @@
+package io.embeddedcluster.zeromq;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.ForwardingClusterFaults;
+import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.internal.fault.EngineHandle;
+
+/** Injects faults into a link between ZeroMQ sockets. Threading: any thread but an event loop. */
+public final class ZeroMqFaults extends ForwardingClusterFaults {
+    private final ClusterNode node;
+
+    ZeroMqFaults(EngineHandle handle) {
+        super(handle.faults());
+        this.node = handle.nodes().get(0);
+    }
+
+    /** {@return the faults of the connections and their bytes, in both directions} */
+    public LinkFaults connections() {
+        return between(clients(), node);
+    }
+
+    /** {@return the faults of the bytes that travel to the socket that binds} */
+    public LinkFaults toBinder() {
+        return clients().to(node);
+    }
+
+    /** {@return the faults of the bytes that come from the socket that binds} */
+    public LinkFaults fromBinder() {
+        return clients().from(node);
+    }
+
+    /** Refuses new connections. Open connections go on. */
+    public Fault refuse() {
+        return clients().refusedBy(node);
+    }
+}

@@ -1,0 +1,105 @@
+package io.embeddedcluster.zeromq.internal.engine;
+
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.live.DiskPolicy;
+import io.embeddedcluster.internal.engine.live.LiveEngine;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.host.live.PortReservation;
+import io.embeddedcluster.zeromq.internal.wire.LinkNode;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+
+/** Runs one node that passes each connection on to a socket that binds. Threading: any thread but an event loop. */
+public final class ZeroMqEngine extends LiveEngine {
+    private final LinkPlan plan;
+    private final String boundEndpoint;
+    private final NodeControl node;
+
+    private ZeroMqEngine(LiveNodes live, LinkPlan plan) {
+        super(live);
+        this.plan = plan;
+        boundEndpoint = plan.boundEndpoint().isEmpty() ? "tcp://127.0.0.1:" + freePort() : plan.boundEndpoint();
+        InetSocketAddress binder = LinkPlan.resolve(boundEndpoint);
+        NodeSlot<LinkNode> slot = live.add(
+                new NodeName(plan.name()),
+                plan.port(),
+                new DiskPolicy(DiskSpace.unlimited(), false),
+                host -> new LinkNode(host, binder));
+        node = new SlotControl(1, slot);
+        slot.start();
+        live.markUp();
+    }
+
+    /**
+     * Starts a link.
+     *
+     * @param seed of all random numbers; 0 for a random seed
+     * @throws IllegalArgumentException if the endpoint is malformed or is not of TCP
+     * @throws EngineException if the port is taken
+     */
+    public static ZeroMqEngine start(LinkPlan plan, long seed) {
+        LiveNodes live = new LiveNodes(LiveNodes.seedFor(seed));
+        try {
+            return new ZeroMqEngine(live, plan);
+        } catch (RuntimeException failure) {
+            live.close();
+            throw failure;
+        }
+    }
+
+    private static int freePort() {
+        try (PortReservation port = PortReservation.forProcess("a socket", 0)) {
+            return port.address().getPort();
+        }
+    }
+
+    /** {@return the general half of the public handle} */
+    public EngineHandle newHandle() {
+        return new EngineHandle(this);
+    }
+
+    /** {@return the link that the test has asked for} */
+    public LinkPlan plan() {
+        return plan;
+    }
+
+    /** {@return the endpoint for the sockets that connect} */
+    public String endpoint() {
+        return "tcp://" + node.address();
+    }
+
+    /** {@return the endpoint for the socket that binds} */
+    public String boundEndpoint() {
+        return boundEndpoint;
+    }
+
+    @Override
+    public String name() {
+        return "ZeroMQ";
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(
+                NodeCapability.LINK_FAULTS, NodeCapability.REQUEST_FAULTS, NodeCapability.EVENTS, NodeCapability.CHECK);
+    }
+
+    @Override
+    public List<NodeControl> nodes() {
+        return List.of(node);
+    }
+
+    @Override
+    public CheckResult check() {
+        return new CheckResult(List.of(), "the link counts no messages");
+    }
+}
