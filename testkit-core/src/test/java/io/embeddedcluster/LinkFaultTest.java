@@ -92,6 +92,33 @@ class LinkFaultTest {
     }
 
     @Test
+    void aProducerThatAloneGetsAResetSendsOnANewConnection() throws Exception {
+        try (KafkaProducer<String, String> producer = producer()) {
+            long first = send(producer).get(30, TimeUnit.SECONDS).offset();
+            try (Fault reset = cluster.faults().clients().to(leader()).resetSender()) {
+                assertThat(send(producer).get(30, TimeUnit.SECONDS).offset()).isEqualTo(first + 1);
+                assertThat(reset.timesFired()).isPositive();
+            }
+        }
+    }
+
+    @Test
+    void aSilentConnectionHoldsOnlyItsOwnProducerUntilTheFaultEnds() throws Exception {
+        try (KafkaProducer<String, String> old = producer()) {
+            long first = send(old).get(30, TimeUnit.SECONDS).offset();
+            Future<RecordMetadata> sent;
+            try (Fault silence = cluster.faults().clients().to(leader()).silence();
+                    KafkaProducer<String, String> fresh = producer()) {
+                sent = send(old);
+                assertThat(send(fresh).get(30, TimeUnit.SECONDS).offset()).isEqualTo(first + 1);
+                assertThat(sent).isNotDone();
+                assertThat(silence.timesFired()).isPositive();
+            }
+            assertThat(sent.get(30, TimeUnit.SECONDS).offset()).isEqualTo(first + 2);
+        }
+    }
+
+    @Test
     void clientsThatAreSplitFromALeaderLeaveItLeading() throws Exception {
         Broker leader = leader();
         Faults faults = cluster.faults();

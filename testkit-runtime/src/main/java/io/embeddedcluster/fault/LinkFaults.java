@@ -77,4 +77,24 @@ public interface LinkFaults {
      * @return the number of connections that were reset
      */
     int reset();
+
+    /**
+     * Silences the open connections, as a firewall or NAT does that has forgotten them. Nothing passes on them in either direction, not
+     * even their end. New connections work.
+     *
+     * <p>The connections never recover. After the fault is closed, an end that has sent data gets a reset, and an end that only waits for
+     * data learns nothing. The fault fires once for each connection.
+     */
+    default Fault silence() {
+        throw LaterMethod.missingIn(this, "silence");
+    }
+
+    /**
+     * Resets the open connections only at the end that sends over this link. For the other end, they are {@linkplain #silence silent}.
+     *
+     * @throws IllegalArgumentException if both directions are selected
+     */
+    default Fault resetSender() {
+        throw LaterMethod.missingIn(this, "resetSender");
+    }
 }

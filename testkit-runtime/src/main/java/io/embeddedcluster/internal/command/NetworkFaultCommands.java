@@ -39,6 +39,8 @@ final class NetworkFaultCommands {
                 words -> inject(words.get(0), (faults, node) -> faults.lag(node, Quantities.time(words.get(1)))));
         onLink(commands, "cut", LinkFaults::cut);
         onLink(commands, "black-hole", LinkFaults::blackHole);
+        onLink(commands, "silence", LinkFaults::silence);
+        onLink(commands, "reset-sender", LinkFaults::resetSender);
         onLink(commands, "latency", "<time>", (link, word) -> link.latency(Quantities.time(word)));
         onLink(
                 commands,

@@ -28,4 +28,11 @@ public interface Links {
      * @return how many connections were reset
      */
     int reset(Collection<LinkName> links);
+
+    /**
+     * Makes the network forget the connections that are open over these links. The parameters are those of {@link #disturb}.
+     *
+     * @param resetsSender whether the end that sends over a link gets a reset at once
+     */
+    Disturbance forget(Collection<LinkName> links, String description, double share, boolean resetsSender);
 }

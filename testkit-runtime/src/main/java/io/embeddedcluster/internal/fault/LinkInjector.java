@@ -26,8 +26,7 @@ public record LinkInjector(Engine engine, ActiveFaults active, List<LinkName> li
 
     @Override
     public Fault add(Toxic toxic) {
-        String some = share < 1 ? " for " + share + " of the connections" : "";
-        return add(toxic, toxic + " on " + links + some);
+        return add(toxic, describe(toxic + " on " + links));
     }
 
     /** Adds a toxic to the links, with its own description. */
@@ -43,5 +42,29 @@ public record LinkInjector(Engine engine, ActiveFaults active, List<LinkName> li
         int count = engine.links().reset(links);
         engine.record("reset", description + " connections=" + count);
         return count;
+    }
+
+    @Override
+    public Fault silence() {
+        return forget("silence of the open connections over ", false);
+    }
+
+    @Override
+    public Fault resetSender() {
+        if (links.stream().map(LinkName::reversed).anyMatch(links::contains)) {
+            throw new IllegalArgumentException(
+                    "both ends send over " + links + " (expected: one direction, whose sender gets the reset)");
+        }
+        return forget("reset of only the sender over ", true);
+    }
+
+    private Fault forget(String what, boolean resetsSender) {
+        String description = describe(what + links);
+        active.require(NodeCapability.LINK_FAULTS, description);
+        return active.add(description, engine.links().forget(links, description, share, resetsSender));
+    }
+
+    private String describe(String fault) {
+        return share < 1 ? fault + " for " + share + " of the connections" : fault;
     }
 }

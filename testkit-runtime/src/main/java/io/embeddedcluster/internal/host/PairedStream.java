@@ -230,7 +230,7 @@ public abstract class PairedStream<H> implements Stream {
     }
 
     /** Ends this stream, and drops data that the node has not read. */
-    private void ended(String reason) {
+    protected final void ended(String reason) {
         ended(StreamHandler::onClosed, reason);
     }
 
@@ -273,7 +273,8 @@ public abstract class PairedStream<H> implements Stream {
         return true;
     }
 
-    private PairedStream<H> otherEnd() {
+    /** {@return the other end of a stream that was not refused} */
+    protected final PairedStream<H> otherEnd() {
         if (otherEnd == null) {
             throw new IllegalStateException("the stream of " + owner + " to " + peer + " has no other end");
         }
@@ -295,6 +296,11 @@ public abstract class PairedStream<H> implements Stream {
     @Override
     public final boolean isOpen() {
         return state != State.CLOSED;
+    }
+
+    /** {@return whether both ends have opened the connection} */
+    public final boolean isEstablished() {
+        return state == State.OPEN;
     }
 
     /** A packet of this stream. */

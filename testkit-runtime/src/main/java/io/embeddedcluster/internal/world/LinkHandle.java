@@ -77,6 +77,16 @@ record LinkHandle(RunningCluster cluster) implements ServiceLink {
     }
 
     @Override
+    public Fault silence() {
+        return both().silence();
+    }
+
+    @Override
+    public Fault resetSender() {
+        return both().resetSender();
+    }
+
+    @Override
     public String toString() {
         return node().name() + " at " + address();
     }

@@ -8,6 +8,8 @@ import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.AcceptPolicy;
+import io.embeddedcluster.internal.host.live.Forgetting;
+import io.embeddedcluster.internal.host.live.LiveStream;
 import io.embeddedcluster.internal.host.toxic.InstalledToxic;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -57,17 +59,34 @@ public class FabricLinks implements Links {
         return Disturbance.of(() -> 1, () -> slot.turnAway(how, false));
     }
 
-    /** A connection uses two links, one for each direction. It is reset only once, at a node that sends over one of them. */
     @Override
     public final int reset(Collection<LinkName> links) {
-        Set<LinkName> done = new LinkedHashSet<>();
-        int count = 0;
+        return fromNodes(links).stream()
+                .mapToInt(sent -> live.slot(sent.from()).onStreams(link(sent), LiveStream::breakOff))
+                .sum();
+    }
+
+    @Override
+    public Disturbance forget(Collection<LinkName> links, String description, double share, boolean resetsSender) {
+        Forgetting fault = new Forgetting(share, live.faultRandom(description));
+        for (LinkName sent : fromNodes(links)) {
+            Forgetting.Reset reset = !resetsSender
+                    ? Forgetting.Reset.NONE
+                    : links.contains(sent) ? Forgetting.Reset.NODE : Forgetting.Reset.PEER;
+            live.slot(sent.from()).onStreams(link(sent), stream -> fault.strike(stream, reset));
+        }
+        return Disturbance.of(fault::connectionCount, fault::end);
+    }
+
+    /** A connection uses two links, one for each direction. Returns one of them, over which a node sends. */
+    private static Set<LinkName> fromNodes(Collection<LinkName> links) {
+        Set<LinkName> chosen = new LinkedHashSet<>();
         for (LinkName name : links) {
             LinkName sent = name.from().equals(LinkName.CLIENT) ? name.reversed() : name;
-            if (!done.contains(sent.reversed()) && done.add(sent)) {
-                count += live.slot(sent.from()).resetStreams(link(sent));
+            if (!chosen.contains(sent.reversed())) {
+                chosen.add(sent);
             }
         }
-        return count;
+        return chosen;
     }
 }

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.host.live.AcceptPolicy;
 import io.embeddedcluster.internal.host.live.LiveMachine;
+import io.embeddedcluster.internal.host.live.LiveStream;
 import io.embeddedcluster.internal.host.live.PortReservation;
 import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.host.live.ServerCertificate;
@@ -413,13 +414,9 @@ public final class NodeSlot<P extends NodeProgram> {
         return machine.refusal();
     }
 
-    /**
-     * Resets the connections on which this node sends over a link. Both ends notice it.
-     *
-     * @return how many connections were reset
-     */
-    int resetStreams(Link outgoing) {
-        return onLoop("reset connections over " + outgoing.name(), () -> machine.resetStreams(outgoing));
+    /** Disturbs each connection on which this node sends over a link, and returns their number. */
+    int onStreams(Link outgoing, Consumer<LiveStream> fault) {
+        return onLoop("disturb connections over " + outgoing.name(), () -> machine.onStreams(outgoing, fault));
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,10 +146,10 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         run.dispatch(task);
     }
 
-    /** Resets all streams that send over this link, and returns their number. Both ends are notified. */
-    public int resetStreams(Link outgoing) {
+    /** Disturbs all streams that send over this link, and returns their number. */
+    public int onStreams(Link outgoing, Consumer<LiveStream> fault) {
         LiveHost run = host();
-        return run == null ? 0 : run.network().resetStreams(outgoing);
+        return run == null ? 0 : run.network().onStreams(outgoing, fault);
     }
 
     /** Makes everything that the node does take this many times as long. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The network of one run of a node. Threading: the machine's event loop. */
@@ -145,12 +146,12 @@ final class LiveNetwork implements Network {
         }
     }
 
-    /** Resets all streams that send over this link, and returns their number. Both ends are notified. */
-    int resetStreams(Link outgoing) {
+    /** Disturbs all streams that send over this link, and returns their number. */
+    int onStreams(Link outgoing, Consumer<LiveStream> fault) {
         List<LiveStream> broken = streams.stream()
-                .filter(stream -> stream.outgoing().equals(outgoing))
+                .filter(stream -> stream.sending().link().equals(outgoing))
                 .toList();
-        broken.forEach(LiveStream::breakOff);
+        broken.forEach(fault);
         return broken.size();
     }
 

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
 final class NodeStream extends PairedStream<LiveHost> implements LiveStream {
 
     private final LiveMachine machine;
-    private final Link outgoing;
+    private final Route sending;
 
     private NodeStream(LiveMachine machine, LiveMachine peerMachine) {
         super(machine.name().value(), peerMachine.name().value());
         this.machine = machine;
-        this.outgoing = machine.cluster().fabric().link(machine.name(), peerMachine.name());
+        this.sending = new Route(
+                machine.cluster().fabric().link(machine.name(), peerMachine.name()),
+                machine,
+                () -> ended("connection reset"));
     }
 
     static NodeStream connect(LiveMachine from, LiveHost host, LiveMachine to, StreamHandler handler) {
@@ -28,10 +31,11 @@ final class NodeStream extends PairedStream<LiveHost> implements LiveStream {
     @Override
     protected void transmit(Packet packet) {
         Silence silence = machine.silence();
-        if (silence == null) {
-            outgoing.owner().execute(() -> outgoing.carry(packet));
-        } else {
+        Link outgoing = sending.link();
+        if (silence != null) {
             silence.whenOver(() -> transmit(packet));
+        } else if (!sending.losesPacket()) {
+            outgoing.owner().execute(() -> outgoing.carry(packet));
         }
     }
 
@@ -72,12 +76,18 @@ final class NodeStream extends PairedStream<LiveHost> implements LiveStream {
     }
 
     @Override
-    public Link outgoing() {
-        return outgoing;
+    public Route sending() {
+        return sending;
+    }
+
+    @Override
+    public Route receiving() {
+        return ((NodeStream) otherEnd()).sending;
     }
 
     @Override
     public void breakOff() {
+        sending.restore();
         fail("connection reset");
     }
 

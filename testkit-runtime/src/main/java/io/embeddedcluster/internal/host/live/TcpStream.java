@@ -7,13 +7,11 @@ import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.Packet;
 import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.StreamHandler;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
@@ -34,8 +32,8 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     private final LiveHost host;
     private final Channel channel;
     private final String peer;
-    private final Link incoming;
-    private final Link outgoing;
+    private final Route incoming;
+    private final Route outgoing;
     private final Consumer<TcpStream> whenOpen;
     private @Nullable StreamHandler handler;
     private Optional<String> certificateName = Optional.empty();
@@ -52,8 +50,11 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         this.host = host;
         this.channel = channel;
         this.peer = peer;
-        this.incoming = incoming;
-        this.outgoing = outgoing;
+        this.incoming = new Route(incoming, host.machine(), this::abort);
+        this.outgoing = new Route(
+                outgoing,
+                host.machine(),
+                () -> ending(failure("Connection reset")).deliver());
         this.whenOpen = whenOpen;
     }
 
@@ -61,7 +62,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     static TcpStream ofClient(LiveMachine machine, LiveHost host, SocketChannel channel) {
         Fabric fabric = machine.cluster().fabric();
         InetSocketAddress remote = channel.remoteAddress();
-        String peer = remote == null ? "client" : "client " + text(remote);
+        String peer = remote == null ? "client" : "client " + Sockets.text(remote);
         return new TcpStream(
                 host,
                 channel,
@@ -98,12 +99,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         stream.handler = handler;
         host.network().opened(stream);
         machine.sockets().add(channel);
-        new Bootstrap()
-                .group(machine.loop())
-                .channelFactory(() -> channel)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.ALLOCATOR, HeapBuffers.SHARED)
-                .handler(stream)
+        Sockets.connecting(channel, machine.loop(), stream)
                 .connect(host.network().addresses().next(address, port))
                 .addListener(done -> {
                     if (!done.isSuccess()) {
@@ -153,21 +149,25 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         if (cause.getCause() instanceof SSLException refusal) {
             host.journal().record("tls-refused", "peer=" + peer + " reason=" + TlsHandshake.reason(refusal));
         }
-        ended(last -> last.onFailed("connection to " + peer + " failed: " + cause.getMessage()));
+        incoming.carry(ending(failure(cause.getMessage())));
         channel.close();
     }
 
     private void closedByPeer(String reason) {
-        ended(last -> last.onClosed(reason));
+        incoming.carry(ending(last -> last.onClosed(reason)));
     }
 
-    private void ended(Consumer<StreamHandler> event) {
-        incoming.carry(new Arrival(() -> {
+    private Consumer<StreamHandler> failure(@Nullable String reason) {
+        return last -> last.onFailed("connection to " + peer + " failed: " + reason);
+    }
+
+    private Arrival ending(Consumer<StreamHandler> event) {
+        return new Arrival(() -> {
             leave();
             if (handler != null) {
                 event.accept(handler);
             }
-        }));
+        });
     }
 
     @Override
@@ -179,6 +179,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         backlogBytes += sent.size;
         if (backlogBytes > MAX_BACKLOG_BYTES) {
             String reason = "more than " + MAX_BACKLOG_BYTES + " bytes wait for " + peer;
+            incoming.restore();
             overflow(reason);
             closedByPeer("connection reset: " + reason);
             return;
@@ -251,7 +252,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         Silence silence = host.machine().silence();
         if (silence != null) {
             leave();
-            ForgottenConnection.takeOver(channel, silence, () -> outgoing.carry(new Reset()));
+            ForgottenConnection.takeOver(channel, silence, () -> outgoing.link().carry(new Reset()));
         } else if (how == RunEnd.SHUTDOWN) {
             close();
         } else if (how == RunEnd.POWER_LOSS) {
@@ -273,14 +274,29 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     }
 
     @Override
-    public Link outgoing() {
+    public Route sending() {
         return outgoing;
     }
 
-    /** The handler is notified when the channel has closed. */
+    @Override
+    public Route receiving() {
+        return incoming;
+    }
+
+    @Override
+    public boolean isEstablished() {
+        return channel.isActive();
+    }
+
+    /** The handler is notified when the channel has closed. The channel of a forgotten connection may have closed long ago. */
     @Override
     public void breakOff() {
-        abort();
+        incoming.restore();
+        if (channel.isOpen()) {
+            abort();
+        } else {
+            closedByPeer("connection reset");
+        }
     }
 
     private void abort() {
@@ -325,16 +341,12 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
 
     @Override
     public String localAddress() {
-        return channel.localAddress() instanceof InetSocketAddress local ? text(local) : "";
+        return channel.localAddress() instanceof InetSocketAddress local ? Sockets.text(local) : "";
     }
 
     @Override
     public boolean isOpen() {
         return !closed;
-    }
-
-    private static String text(InetSocketAddress address) {
-        return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 
     /** A packet of this connection. */

@@ -1,0 +1,148 @@
+package io.embeddedcluster.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.world.ServiceLink;
+import io.embeddedcluster.world.World;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/** The network forgets connections between clients and servers, between servers, and over a link to a service. */
+@Timeout(60)
+class ForgottenConnectionTest {
+
+    private static final int SOON_MILLIS = 50;
+
+    private final RedisCluster redis =
+            RedisCluster.builder().singleServer().replicasPerMaster(1).start();
+    private final ClusterNode master = redis.node(1);
+    private final ClusterNode replica = redis.node(2);
+    private final LinkFaults requests = redis.faults().clients().to(master);
+
+    @AfterEach
+    void close() {
+        redis.close();
+    }
+
+    @Test
+    void aSilentConnectionPassesNothingWhileANewOneWorks() {
+        try (Jedis old = named(master.address())) {
+            Fault silence = requests.silence();
+
+            old.getConnection().setSoTimeout(SOON_MILLIS);
+            assertThatThrownBy(() -> old.set("cart", "coat")).hasRootCauseInstanceOf(SocketTimeoutException.class);
+            assertThat(silence.timesFired()).isOne();
+        }
+        try (Jedis fresh = RawConnections.jedis(master)) {
+            assertThat(fresh.get("cart")).isNull();
+        }
+        assertThat(knowsOldClient()).isTrue();
+
+        assertThat(requests.reset()).isPositive();
+        redis.await().until("the reset has ended the silent connection", () -> !knowsOldClient());
+    }
+
+    @Test
+    void afterTheFaultOnlyAnEndThatSendsGetsAReset() {
+        try (Jedis old = named(master.address())) {
+            requests.silence().close();
+
+            assertIsReset(old);
+            assertThat(knowsOldClient()).isTrue();
+        }
+    }
+
+    @Test
+    void aClientThatOnlyWaitsDoesNotLearnOfTheResetOfTheServer() throws IOException {
+        try (Socket old = RawConnections.accepted(master)) {
+            RawConnections.send(old, "CLIENT SETNAME old");
+            assertThat(old.getInputStream().readNBytes(5)).asString().isEqualTo("+OK\r\n");
+
+            redis.faults().clients().from(master).resetSender().close();
+
+            redis.await().until("the server has lost its client", () -> !knowsOldClient());
+            old.setSoTimeout(SOON_MILLIS);
+            assertThatThrownBy(old.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void aLinkToAServiceResetsEitherEndAlone() {
+        try (World world = World.of(redis)) {
+            ServiceLink link = world.link("cache", master.address());
+            try (Jedis old = named(link.address());
+                    Fault reset = link.responses().resetSender()) {
+                redis.await().until("the service has lost its client", () -> !knowsOldClient());
+                old.getConnection().setSoTimeout(SOON_MILLIS);
+                assertThatThrownBy(old::ping).hasRootCauseInstanceOf(SocketTimeoutException.class);
+                assertThat(reset.timesFired()).isOne();
+            }
+            try (Jedis old = named(link.address());
+                    Fault reset = link.requests().resetSender()) {
+                assertIsReset(old);
+                assertThat(knowsOldClient()).isTrue();
+                assertThat(reset.timesFired()).isOne();
+            }
+            assertThatIllegalArgumentException()
+                    .isThrownBy(link::resetSender)
+                    .withMessageContaining("expected: one direction");
+        }
+    }
+
+    @Test
+    void aReplicaFollowsAgainAfterEachOfTheFaults() {
+        List<Supplier<Fault>> faults = List.of(
+                redis.faults().link(replica, master)::resetSender,
+                redis.faults().link(master, replica)::resetSender,
+                redis.faults().between(master, replica)::silence);
+        try (Jedis atMaster = RawConnections.jedis(master);
+                Jedis atReplica = RawConnections.jedis(replica)) {
+            for (Supplier<Fault> inject : faults) {
+                try (Fault fault = inject.get()) {
+                    atMaster.set("cart", fault.description());
+                    assertThat(fault.timesFired()).isPositive();
+                }
+                redis.await()
+                        .until(
+                                "the replica has the value",
+                                () -> atMaster.get("cart").equals(atReplica.get("cart")));
+            }
+        }
+    }
+
+    private static Jedis named(String address) {
+        Jedis jedis = new Jedis(HostAndPort.from(address));
+        jedis.clientSetname("old");
+        jedis.getConnection().setTimeoutInfinite();
+        return jedis;
+    }
+
+    private static void assertIsReset(Jedis client) {
+        assertThatThrownBy(() -> {
+                    try (client) {
+                        client.ping();
+                    } // after a failed write, close() fails too
+                })
+                .isInstanceOf(JedisConnectionException.class);
+    }
+
+    private boolean knowsOldClient() {
+        try (Jedis fresh = RawConnections.jedis(master)) {
+            return fresh.clientList().contains("name=old");
+        }
+    }
+}
