@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.check.CheckFailedError;
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
-import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -18,124 +15,12 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import jakarta.jms.TextMessage;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The check with real brokers and clients: it names each mishap, and raises no false alarm. */
-@Tag("comparison")
-@Timeout(120)
-class CheckTest {
-
-    private static final String NOTHING = "0 lost, 0 stored twice, 0 delivered again, 0 out of order";
-    private static final int RECEIVE_MILLIS = 20_000;
-
-    enum Setup {
-        ARTEMIS_CORE(
-                JmsBroker.ARTEMIS,
-                jms -> new org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory(jms.url())),
-        ARTEMIS_OPENWIRE(JmsBroker.ARTEMIS, Setup::openWire),
-        ARTEMIS_AMQP(JmsBroker.ARTEMIS, Setup::amqp),
-        CLASSIC_OPENWIRE(JmsBroker.CLASSIC, Setup::openWire),
-        CLASSIC_AMQP(JmsBroker.CLASSIC, Setup::amqp);
-
-        private final JmsBroker broker;
-
-        @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
-        private final Function<JmsCluster, ConnectionFactory> factory;
-
-        Setup(JmsBroker broker, Function<JmsCluster, ConnectionFactory> factory) {
-            this.broker = broker;
-            this.factory = factory;
-        }
-
-        private static ConnectionFactory openWire(JmsCluster jms) {
-            return new org.apache.activemq.ActiveMQConnectionFactory(jms.openWireUrl());
-        }
-
-        private static ConnectionFactory amqp(JmsCluster jms) {
-            // Classic leaves the limit of deliveries to its clients.
-            return new org.apache.qpid.jms.JmsConnectionFactory(
-                    jms.amqpUrl() + "&jms.redeliveryPolicy.maxRedeliveries=2&jms.redeliveryPolicy.outcome=REJECTED");
-        }
-    }
-
-    private final List<Connection> connections = new ArrayList<>();
-    private JmsCluster jms;
-    private ConnectionFactory factory;
-
-    private void start(Setup setup) {
-        jms = JmsCluster.builder()
-                .broker(setup.broker)
-                .queue("orders")
-                .topic("news")
-                .history(true)
-                .start();
-        factory = setup.factory.apply(jms);
-    }
-
-    @AfterEach
-    void close() throws JMSException {
-        try {
-            disconnect();
-        } finally {
-            jms.close();
-        }
-    }
-
-    private void disconnect() throws JMSException {
-        for (Connection connection : connections) {
-            connection.close();
-        }
-        connections.clear();
-    }
-
-    private Session session(String clientId, int mode) throws JMSException {
-        Connection connection = factory.createConnection();
-        connections.add(connection);
-        connection.setClientID(clientId);
-        connection.start();
-        return connection.createSession(mode == Session.SESSION_TRANSACTED, mode);
-    }
-
-    private Session session(String clientId) throws JMSException {
-        return session(clientId, Session.AUTO_ACKNOWLEDGE);
-    }
-
-    private static void send(Session session, String... bodies) throws JMSException {
-        MessageProducer producer = session.createProducer(session.createQueue("orders"));
-        for (String body : bodies) {
-            producer.send(session.createTextMessage(body));
-        }
-    }
-
-    private static MessageConsumer consume(Session session) throws JMSException {
-        return session.createConsumer(session.createQueue("orders"));
-    }
-
-    private static String take(MessageConsumer consumer) throws JMSException {
-        return ((TextMessage) consumer.receive(RECEIVE_MILLIS)).getText();
-    }
-
-    private void crash() {
-        ClusterNode broker = jms.active();
-        broker.kill();
-        broker.start();
-        jms.await().isRecovered();
-    }
-
-    private void awaitOrders(String... bodies) {
-        jms.await()
-                .until(
-                        "the queue has " + List.of(bodies),
-                        () -> jms.messages("orders").equals(List.of(bodies)));
-    }
+class CheckTest extends CheckTestBase {
 
     @ParameterizedTest
     @EnumSource

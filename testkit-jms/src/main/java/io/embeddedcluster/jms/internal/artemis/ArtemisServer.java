@@ -29,6 +29,12 @@ final class ArtemisServer extends ActiveMQServerImpl {
         super(configuration);
         steps = new StepPlugin(this, listener);
         registerBrokerPlugin(steps);
+        registerActivateCallback(new ActivateCallback() {
+            @Override
+            public void activated() {
+                steps.followRecovered();
+            }
+        });
     }
 
     /** {@return the messages that no consumer has finished, oldest first} */

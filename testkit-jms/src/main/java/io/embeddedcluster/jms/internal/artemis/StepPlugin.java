@@ -4,11 +4,14 @@ import io.embeddedcluster.jms.internal.bridge.BrokerListener;
 import io.embeddedcluster.jms.internal.bridge.MessageStep;
 import io.embeddedcluster.jms.internal.bridge.MessageStep.Kind;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import javax.transaction.xa.Xid;
 import org.apache.activemq.artemis.api.core.Message;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.postoffice.RoutingStatus;
@@ -22,8 +25,10 @@ import org.apache.activemq.artemis.core.server.ServerSession;
 import org.apache.activemq.artemis.core.server.impl.AckReason;
 import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
 import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerQueuePlugin;
+import org.apache.activemq.artemis.core.transaction.ResourceManager;
 import org.apache.activemq.artemis.core.transaction.Transaction;
 import org.apache.activemq.artemis.core.transaction.TransactionOperationAbstract;
+import org.apache.activemq.artemis.core.transaction.impl.XidImpl;
 import org.jspecify.annotations.Nullable;
 
 /** Reports each step of each message of one server. Threading: any thread of the broker. */
@@ -49,6 +54,9 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
     private final Set<MessageReference> preAcknowledged = ConcurrentHashMap.newKeySet();
 
     private final Set<MessageReference> inTransactions = ConcurrentHashMap.newKeySet();
+
+    /** The steps of the XA transactions that are not prepared yet. */
+    private final Map<Transaction, Collection<MessageStep>> unprepared = new ConcurrentHashMap<>();
 
     StepPlugin(ActiveMQServer server, BrokerListener listener) {
         this.server = server;
@@ -91,6 +99,7 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
             } else {
                 // If the routing fails, the transaction can only roll back.
                 atEnd(transaction, () -> reportSends(sends, message), () -> {});
+                atPrepare(transaction, sends);
             }
         });
     }
@@ -206,6 +215,35 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
         }
         inTransactions.add(reference);
         atEnd(transaction, () -> listener.step(step), () -> inTransactions.remove(reference));
+        atPrepare(transaction, List.of(step));
+    }
+
+    private void atPrepare(Transaction transaction, List<MessageStep> steps) {
+        if (transaction.getXid() == null) {
+            return;
+        }
+        unprepared
+                .computeIfAbsent(transaction, first -> new ConcurrentLinkedQueue<>())
+                .addAll(steps);
+        atEnd(transaction, () -> {}, () -> unprepared.remove(transaction));
+        transaction.addOperation(new TransactionOperationAbstract() {
+            @Override
+            public void beforePrepare(Transaction ending) {
+                Collection<MessageStep> all = unprepared.remove(ending);
+                if (all != null) {
+                    listener.prepared(XidImpl.toBase64String(ending.getXid()), List.copyOf(all));
+                }
+            }
+        });
+    }
+
+    /** Follows the prepared transactions that the server has loaded from its journal. */
+    void followRecovered() {
+        ResourceManager transactions = server.getResourceManager();
+        for (Xid xid : transactions.getPreparedTransactions()) {
+            List<MessageStep> steps = listener.recovered(XidImpl.toBase64String(xid));
+            atEnd(transactions.getTransaction(xid), () -> steps.forEach(listener::step), () -> {});
+        }
     }
 
     /** {@return the messages that an open transaction has acknowledged; the queue does not list them for all protocols} */

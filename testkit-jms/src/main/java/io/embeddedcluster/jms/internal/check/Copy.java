@@ -38,6 +38,9 @@ final class Copy {
 
     boolean isMissing;
 
+    /** Whether an XA transaction has prepared its acknowledgement since the last delivery. A broker hides such a message, also after a restart. */
+    boolean isPrepared;
+
     Copy(MessageStep step, Step sent, CompletableFuture<Answer> receipt) {
         StoredMessage message = step.message();
         this.id = message.id();

@@ -56,6 +56,7 @@ public final class MessageLedger {
     private final Recent<List<String>, Term> announced = new Recent<>();
 
     private final Recent<String, Copy> byJmsId = new Recent<>();
+    private final Recent<String, List<MessageStep>> preparedByXid = new Recent<>();
     private final AtomicLong confirmedCount = new AtomicLong();
     private long forgottenMicros;
 
@@ -139,6 +140,23 @@ public final class MessageLedger {
         }
     }
 
+    /** Keeps the steps of an XA transaction, which can outlive its broker. */
+    public synchronized void prepared(String xid, List<MessageStep> steps) {
+        preparedByXid.put(xid, steps);
+        steps.stream()
+                .filter(step -> step.kind() != MessageStep.Kind.SENT)
+                .forEach(step -> Optional.ofNullable(books.get(step.queue()))
+                        .map(book -> book.present.get(step.message().id()))
+                        .ifPresent(copy -> copy.isPrepared = true));
+    }
+
+    /** {@return the steps of a prepared transaction for a later broker, which knows neither their client nor their order} */
+    public synchronized List<MessageStep> recovered(String xid) {
+        return preparedByXid.get(xid).orElse(List.of()).stream()
+                .map(step -> new MessageStep(step.kind(), step.queue(), step.message(), -1, "", false, step.reason()))
+                .toList();
+    }
+
     /** Forgets a queue or a subscription that a client has deleted, or that has ended with its consumer. */
     public synchronized void deleted(Term term, QueueName queue) {
         QueueBook book = books.remove(queue);
@@ -191,6 +209,7 @@ public final class MessageLedger {
     private synchronized boolean sift(List<Owed> missing, Stock stock) {
         missing.removeIf(owed -> !owed.isOpen()
                 || stock.has(owed.book(), owed.copy())
+                || owed.copy().isPrepared
                 || owed.copy().answer() == Answer.WAITING
                 || (owed.copy().delivered != null && owed.copy().lastTerm() == stock.term()));
         return missing.stream().map(Owed::copy).noneMatch(copy -> copy.isPromised() || copy.lastTerm() == stock.term());

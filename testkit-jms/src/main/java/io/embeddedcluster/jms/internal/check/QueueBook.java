@@ -64,6 +64,7 @@ final class QueueBook {
             judgeOrder(copy, step);
             copy.isBack |= copy.left != null && copy.left.term() != step.term();
             copy.isMissing = false;
+            copy.isPrepared = false;
             copy.delivered = step;
         });
     }

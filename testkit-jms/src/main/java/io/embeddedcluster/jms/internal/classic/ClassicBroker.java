@@ -11,12 +11,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.activemq.broker.BrokerPlugin;
 import org.apache.activemq.broker.BrokerService;
@@ -104,8 +101,7 @@ public final class ClassicBroker implements Broker {
                             (int) numbers.getConsumers().getCount(),
                             true));
         });
-        subscriptions().forEach((name, durable) -> {
-            DurableTopicSubscription consumer = durable.subscription();
+        subscriptions().forEach((name, consumer) -> {
             long messageCount = (long) consumer.getPendingQueueSize() + consumer.getDispatchedQueueSize();
             counts.put(name, new QueueCounts(messageCount, consumer.isActive() ? 1 : 0, true));
         });
@@ -121,36 +117,18 @@ public final class ClassicBroker implements Broker {
                 .map(kind::cast);
     }
 
-    private Map<QueueName, Durable> subscriptions() {
-        Map<QueueName, Durable> found = new LinkedHashMap<>();
+    private Map<QueueName, DurableTopicSubscription> subscriptions() {
+        Map<QueueName, DurableTopicSubscription> found = new LinkedHashMap<>();
         all(Topic.class)
                 .forEach(topic -> topic.getDurableTopicSubs()
                         .forEach((key, subscription) -> found.put(
-                                ClassicMessages.subscription(topic.getActiveMQDestination(), key),
-                                new Durable(topic, subscription))));
+                                ClassicMessages.subscription(topic.getActiveMQDestination(), key), subscription)));
         return found;
     }
 
-    private Optional<Queue> queue(QueueName name) {
-        return all(Queue.class)
-                .filter(queue -> QueueName.ofQueue(queue.getName()).equals(name))
-                .findFirst();
-    }
-
     @Override
-    public List<StoredMessage> messages(QueueName name) throws Exception {
-        List<StoredMessage> fresh = steps.fresh(name);
-        Optional<Queue> queue = queue(name);
-        Durable durable = subscriptions().get(name);
-        List<StoredMessage> stored = queue.isPresent()
-                ? ClassicStore.read(queue.get())
-                : durable == null
-                        ? List.of()
-                        : ClassicStore.read(
-                                durable.topic(), durable.subscription().getSubscriptionKey());
-        Set<String> freshIds = fresh.stream().map(StoredMessage::id).collect(Collectors.toSet());
-        return Stream.concat(stored.stream().filter(message -> !freshIds.contains(message.id())), fresh.stream())
-                .toList();
+    public List<StoredMessage> messages(QueueName name) {
+        return steps.unfinished(name);
     }
 
     @Override
@@ -182,6 +160,4 @@ public final class ClassicBroker implements Broker {
             heartbeats.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
         }
     }
-
-    private record Durable(Topic topic, DurableTopicSubscription subscription) {}
 }

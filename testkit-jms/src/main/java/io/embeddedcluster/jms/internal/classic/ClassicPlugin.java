@@ -1,8 +1,10 @@
 package io.embeddedcluster.jms.internal.classic;
 
 import io.embeddedcluster.jms.internal.bridge.QueueName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,12 +32,20 @@ final class ClassicPlugin extends BrokerFilter {
     private final Steps steps;
     private final Map<ConsumerId, Receiver> receivers = new ConcurrentHashMap<>();
     private final ReadWriteLock writes = new ReentrantReadWriteLock();
+    private final Set<TransactionId> recovered = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isFrozen;
 
     ClassicPlugin(org.apache.activemq.broker.Broker next, Steps steps, AtomicBoolean isFrozen) {
         super(next);
         this.steps = steps;
         this.isFrozen = isFrozen;
+    }
+
+    @Override
+    public void start() throws Exception {
+        ClassicStore.read(getBrokerService().getPersistenceAdapter(), steps::keep);
+        super.start();
+        recovered.addAll(List.of(getPreparedTransactions(getBrokerService().getAdminConnectionContext())));
     }
 
     @Override
@@ -89,9 +99,24 @@ final class ClassicPlugin extends BrokerFilter {
     }
 
     @Override
+    public int prepareTransaction(ConnectionContext context, TransactionId id) throws Exception {
+        steps.prepared(id);
+        return super.prepareTransaction(context, id);
+    }
+
+    @Override
+    public void rollbackTransaction(ConnectionContext context, TransactionId id) throws Exception {
+        recovered.remove(id);
+        super.rollbackTransaction(context, id);
+    }
+
+    @Override
     public void commitTransaction(ConnectionContext context, TransactionId id, boolean isOnePhase) throws Exception {
         writes.readLock().lock();
         try {
+            if (recovered.remove(id)) {
+                steps.committedRecovered(id);
+            }
             super.commitTransaction(context, id, isOnePhase);
         } finally {
             writes.readLock().unlock();

@@ -1,14 +1,18 @@
 package io.embeddedcluster.jms.internal.classic;
 
+import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import org.apache.activemq.broker.region.Queue;
-import org.apache.activemq.broker.region.Topic;
+import java.util.function.BiConsumer;
+import org.apache.activemq.command.ActiveMQDestination;
+import org.apache.activemq.command.ActiveMQQueue;
+import org.apache.activemq.command.ActiveMQTopic;
 import org.apache.activemq.command.Message;
 import org.apache.activemq.command.MessageId;
+import org.apache.activemq.command.SubscriptionInfo;
 import org.apache.activemq.store.MessageRecoveryListener;
+import org.apache.activemq.store.MessageStore;
+import org.apache.activemq.store.PersistenceAdapter;
 import org.apache.activemq.store.TopicMessageStore;
 import org.apache.activemq.store.kahadb.KahaDBPersistenceAdapter;
 import org.apache.activemq.util.SubscriptionKey;
@@ -30,28 +34,31 @@ final class ClassicStore {
         return store;
     }
 
-    /** {@return the persistent messages of a queue, oldest first} */
-    static List<StoredMessage> read(Queue queue) throws Exception {
-        Reader reader = new Reader();
-        queue.getMessageStore().recover(reader);
-        return reader.messages;
+    /** Reads all messages, before the broker starts. A later reading would move the cursor of a queue, and take the messages of a rollback from it. */
+    static void read(PersistenceAdapter store, BiConsumer<QueueName, StoredMessage> found) throws Exception {
+        for (ActiveMQDestination name : store.getDestinations()) {
+            if (name instanceof ActiveMQQueue queue) {
+                MessageStore messages = store.createQueueMessageStore(queue);
+                messages.recover(new Reader(QueueName.ofQueue(queue.getPhysicalName()), found));
+                messages.resetBatching();
+            } else if (name instanceof ActiveMQTopic topic) {
+                TopicMessageStore messages = store.createTopicMessageStore(topic);
+                for (SubscriptionInfo each : messages.getAllSubscriptions()) {
+                    QueueName subscription = ClassicMessages.subscription(topic, new SubscriptionKey(each));
+                    messages.recoverSubscription(
+                            each.getClientId(), each.getSubscriptionName(), new Reader(subscription, found));
+                }
+            }
+        }
     }
 
-    /** {@return the persistent messages of a subscription, oldest first} */
-    static List<StoredMessage> read(Topic topic, SubscriptionKey key) throws Exception {
-        Reader reader = new Reader();
-        ((TopicMessageStore) topic.getMessageStore())
-                .recoverSubscription(key.getClientId(), key.getSubscriptionName(), reader);
-        return reader.messages;
-    }
-
-    private static final class Reader implements MessageRecoveryListener {
-
-        private final List<StoredMessage> messages = new ArrayList<>();
+    private record Reader(QueueName queue, BiConsumer<QueueName, StoredMessage> found)
+            implements MessageRecoveryListener {
 
         @Override
         public boolean recoverMessage(Message message) {
-            return messages.add(ClassicMessages.describe(message));
+            found.accept(queue, ClassicMessages.describe(message));
+            return true;
         }
 
         @Override

@@ -6,11 +6,13 @@ import io.embeddedcluster.jms.internal.bridge.MessageStep.Kind;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
 import java.net.URI;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.activemq.broker.ConnectionContext;
 import org.apache.activemq.broker.TransportConnection;
@@ -18,7 +20,10 @@ import org.apache.activemq.broker.region.MessageReference;
 import org.apache.activemq.command.Message;
 import org.apache.activemq.command.MessageAck;
 import org.apache.activemq.command.MessageDispatch;
+import org.apache.activemq.command.TransactionId;
+import org.apache.activemq.command.XATransactionId;
 import org.apache.activemq.transaction.Synchronization;
+import org.apache.activemq.transaction.Transaction;
 
 /** Reports the steps of messages, and knows the clients that take them. Threading: any thread of the broker. */
 final class Steps {
@@ -28,8 +33,11 @@ final class Steps {
     /** By the id of a connection. A client that reconnects keeps its id. */
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
 
-    /** The unfinished messages of this run. The store does not have them all: it writes late, and only the persistent messages. */
-    private final Map<QueueName, Map<String, StoredMessage>> fresh = new HashMap<>();
+    /** The unfinished messages. The store does not have them all: it writes late, and only the persistent messages. */
+    private final Map<QueueName, Map<String, StoredMessage>> unfinished = new HashMap<>();
+
+    /** The steps of the XA transactions of this run. */
+    private final Map<TransactionId, Collection<MessageStep>> pending = new ConcurrentHashMap<>();
 
     Steps(BrokerListener listener) {
         this.listener = listener;
@@ -55,11 +63,60 @@ final class Steps {
         int port = isMoved || message.getProducerId() == null
                 ? 0
                 : ports.getOrDefault(message.getProducerId().getConnectionId(), 0);
-        synchronized (fresh) {
-            fresh.computeIfAbsent(queue, first -> new LinkedHashMap<>()).put(stored.id(), stored);
-        }
+        keep(queue, stored);
         String lane = port == 0 ? "" : ClassicMessages.lane(message);
         listener.step(new MessageStep(Kind.SENT, queue, stored, port, lane, false, ""));
+    }
+
+    void keep(QueueName queue, StoredMessage message) {
+        synchronized (unfinished) {
+            unfinished.computeIfAbsent(queue, first -> new LinkedHashMap<>()).put(message.id(), message);
+        }
+    }
+
+    /** A queue gets the message of a transaction only at its commit, which may come in a later run. */
+    void announced(QueueName queue, ConnectionContext context, Message message) {
+        if (message.isPersistent() && message.getTransactionId() instanceof XATransactionId) {
+            pend(
+                    context,
+                    new MessageStep(Kind.SENT, queue, ClassicMessages.describe(message), port(context), "", false, ""));
+        }
+    }
+
+    private void pend(ConnectionContext context, MessageStep step) {
+        Transaction transaction = context.getTransaction();
+        if (transaction != null && transaction.getTransactionId() instanceof XATransactionId xid) {
+            pending.computeIfAbsent(xid, first -> new ConcurrentLinkedQueue<>()).add(step);
+            transaction.addSynchronization(new Synchronization() {
+                @Override
+                public void afterCommit() {
+                    pending.remove(xid);
+                }
+
+                @Override
+                public void afterRollback() {
+                    pending.remove(xid);
+                }
+            });
+        }
+    }
+
+    void prepared(TransactionId xid) {
+        if (pending.containsKey(xid)) {
+            listener.prepared(xid.getTransactionKey(), List.copyOf(pending.getOrDefault(xid, List.of())));
+        }
+    }
+
+    /** The broker commits a transaction of an earlier run only in its store, so its queues report nothing. */
+    void committedRecovered(TransactionId xid) {
+        for (MessageStep step : listener.recovered(xid.getTransactionKey())) {
+            if (step.kind() == Kind.SENT) {
+                keep(step.queue(), step.message());
+                listener.step(step);
+            } else {
+                finish(step);
+            }
+        }
     }
 
     void delivered(QueueName queue, MessageDispatch dispatch, int port) {
@@ -78,6 +135,7 @@ final class Steps {
         MessageStep step = new MessageStep(kind, queue, id, port, "", false, reason);
         if (ack.isInTransaction()) {
             context.getTransaction().addSynchronization(new AtCommit(step));
+            pend(context, step);
         } else {
             finish(step);
         }
@@ -95,23 +153,24 @@ final class Steps {
 
     private void finish(MessageStep step) {
         listener.step(step);
-        synchronized (fresh) {
-            fresh.getOrDefault(step.queue(), new HashMap<>())
+        synchronized (unfinished) {
+            unfinished
+                    .getOrDefault(step.queue(), new HashMap<>())
                     .remove(step.message().id());
         }
     }
 
     void deleted(QueueName queue) {
         listener.deleted(queue);
-        synchronized (fresh) {
-            fresh.remove(queue);
+        synchronized (unfinished) {
+            unfinished.remove(queue);
         }
     }
 
-    /** {@return the unfinished messages that a queue has got in this run, oldest first} */
-    List<StoredMessage> fresh(QueueName queue) {
-        synchronized (fresh) {
-            return List.copyOf(fresh.getOrDefault(queue, Map.of()).values());
+    /** {@return the unfinished messages of a queue, oldest first} */
+    List<StoredMessage> unfinished(QueueName queue) {
+        synchronized (unfinished) {
+            return List.copyOf(unfinished.getOrDefault(queue, Map.of()).values());
         }
     }
 

@@ -2,9 +2,11 @@ package io.embeddedcluster.jms.internal.classic;
 
 import io.embeddedcluster.jms.internal.bridge.QueueName;
 import java.io.IOException;
+import java.util.function.Consumer;
 import org.apache.activemq.advisory.AdvisorySupport;
 import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.broker.ConnectionContext;
+import org.apache.activemq.broker.ProducerBrokerExchange;
 import org.apache.activemq.broker.region.Destination;
 import org.apache.activemq.broker.region.DestinationFactoryImpl;
 import org.apache.activemq.broker.region.DestinationStatistics;
@@ -70,6 +72,12 @@ final class WatchedDestinations extends DestinationFactoryImpl {
         }
 
         @Override
+        public void send(ProducerBrokerExchange exchange, Message message) throws Exception {
+            steps.announced(QueueName.ofQueue(getName()), exchange.getConnectionContext(), message);
+            super.send(exchange, message);
+        }
+
+        @Override
         public void acknowledge(
                 ConnectionContext context, Subscription consumer, MessageAck ack, MessageReference message)
                 throws IOException {
@@ -116,16 +124,28 @@ final class WatchedDestinations extends DestinationFactoryImpl {
         }
 
         @Override
+        public void send(ProducerBrokerExchange exchange, Message message) throws Exception {
+            if (message.isInTransaction()) {
+                forReceivers(message, name -> steps.announced(name, exchange.getConnectionContext(), message));
+            }
+            super.send(exchange, message);
+        }
+
+        @Override
         protected void dispatch(ConnectionContext context, Message message) throws Exception {
+            forReceivers(message, name -> steps.sent(name, message, false));
+            super.dispatch(context, message);
+        }
+
+        private void forReceivers(Message message, Consumer<QueueName> action) throws IOException {
             MessageEvaluationContext selection = new NonCachedMessageEvaluationContext();
             selection.setDestination(destination);
             selection.setMessageReference(message);
             for (DurableTopicSubscription subscription : getDurableTopicSubs().values()) {
                 if (subscription.matches(message, selection)) {
-                    steps.sent(nameOf(subscription.getSubscriptionKey()), message, false);
+                    action.accept(nameOf(subscription.getSubscriptionKey()));
                 }
             }
-            super.dispatch(context, message);
         }
 
         @Override

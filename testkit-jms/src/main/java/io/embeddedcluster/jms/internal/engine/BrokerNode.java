@@ -189,6 +189,16 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     }
 
     @Override
+    public void prepared(String xid, List<MessageStep> steps) {
+        history.ledger.prepared(xid, steps);
+    }
+
+    @Override
+    public List<MessageStep> recovered(String xid) {
+        return history.ledger.recovered(xid);
+    }
+
+    @Override
     public void deleted(QueueName queue) {
         history.ledger.deleted(term, queue);
     }

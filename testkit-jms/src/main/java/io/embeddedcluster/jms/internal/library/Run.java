@@ -8,6 +8,7 @@ import io.embeddedcluster.jms.internal.bridge.QueueName;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -129,6 +130,18 @@ final class Run implements BrokerListener {
         if (!isUnseen) {
             listener.step(step);
         }
+    }
+
+    @Override
+    public void prepared(String xid, List<MessageStep> steps) {
+        if (!isUnseen) {
+            listener.prepared(xid, steps);
+        }
+    }
+
+    @Override
+    public List<MessageStep> recovered(String xid) {
+        return listener.recovered(xid);
     }
 
     @Override

@@ -85,6 +85,16 @@ final class LoneBroker implements BrokerListener, AutoCloseable {
     }
 
     @Override
+    public void prepared(String xid, List<MessageStep> pending) {
+        // Only the ledger keeps them for a later run.
+    }
+
+    @Override
+    public List<MessageStep> recovered(String xid) {
+        return List.of();
+    }
+
+    @Override
     public void deleted(QueueName queue) {
         deleted.add(queue);
     }
