@@ -126,7 +126,7 @@ class ReferenceTest {
         return """
                 # Reference
 
-                This page lists everything that the servers and the faults can do.
+                This page lists what the faults and the servers of Kafka, ZooKeeper and Redis can do. Each other system has its list on its own page.
                 [Divergence](divergence.md) lists the differences from the real servers.
 
                 - [Kafka's API](#kafkas-api)
