@@ -27,7 +27,7 @@ public final class ZeroMq {
      * @param port at which the link listens; 0 for any free port
      * @param seed of the faults; 0 for a random seed
      * @throws IllegalArgumentException if the name is no word, or if the endpoint is malformed or is not of TCP
-     * @throws io.embeddedcluster.ClusterStateException if the port is taken
+     * @throws io.embeddedcluster.world.ClusterStateException if the port is taken
      */
     public static ZeroMqLink start(String name, String boundEndpoint, int port, long seed) {
         return new ZeroMqLink(new LinkPlan(name, boundEndpoint, port), seed);
