@@ -91,7 +91,7 @@ public interface World extends AutoCloseable {
     String toxiproxyUrl();
 
     /**
-     * Runs the check of each cluster.
+     * Runs the check of each cluster, and of each link that knows messages.
      *
      * @throws io.embeddedcluster.check.CheckFailedError if a cluster has broken a promise; its result has the anomalies of all clusters
      * @throws ClusterStateException if no promise is known to be broken, but a check cannot ask a node that it needs

@@ -27,7 +27,7 @@ public final class ZeroMqLink implements RunningCluster {
     ZeroMqLink(LinkPlan plan, long seed) {
         engine = ZeroMqEngine.start(plan, seed);
         handle = engine.newHandle();
-        faults = new ZeroMqFaults(handle);
+        faults = new ZeroMqFaults(handle, engine.rules());
         ClusterParts.register(this, handle.faults());
     }
 
@@ -76,6 +76,7 @@ public final class ZeroMqLink implements RunningCluster {
         return handle.history();
     }
 
+    /** Counts and names the messages that the link has lost, doubled or reordered. ZeroMQ promises no delivery, so this check never fails. */
     @Override
     public CheckResult check() {
         return handle.check();

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceProcess;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.LinkName;
+import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
@@ -132,6 +133,9 @@ public final class JoinedWorld implements World {
     public synchronized <L extends RunningCluster> L addLink(String name, LongFunction<L> start) {
         requireNew("link", name, "db");
         L link = start.apply(seed());
+        if (timeline.isRecording()) {
+            ClusterParts.of(link).history().ifPresent(History::start);
+        }
         add(link);
         if (toxiproxy != null) {
             whenClosed.add(toxiproxy.add(link));
@@ -209,7 +213,7 @@ public final class JoinedWorld implements World {
 
     @Override
     public <T> Effects<T> effects(String name) {
-        WorldEffects<T> effects = new WorldEffects<>(name, clusters, timeline, beginMicros, effectCounts);
+        WorldEffects<T> effects = new WorldEffects<>(name, this::members, timeline, beginMicros, effectCounts);
         timeline.start();
         return effects;
     }
@@ -271,15 +275,28 @@ public final class JoinedWorld implements World {
         }
     }
 
+    /** {@return the applications, the clusters, and the links that have a check} */
+    private List<RunningCluster> checked() {
+        return Stream.of(
+                        links().stream().filter(JoinedWorld::isApplication),
+                        clusters().stream(),
+                        links().stream()
+                                .filter(link -> !isApplication(link)
+                                        && ClusterParts.of(link)
+                                                .engine()
+                                                .capabilities()
+                                                .contains(NodeCapability.CHECK)))
+                .flatMap(part -> part)
+                .toList();
+    }
+
     /** A cluster without a result does not hide the broken promise of another cluster. */
     @Override
     public CheckResult check() {
         List<CheckResult> results = new ArrayList<>();
         List<CheckFailedError> failures = new ArrayList<>();
         List<ClusterStateException> unknown = new ArrayList<>();
-        for (RunningCluster cluster : Stream.concat(
-                        links().stream().filter(JoinedWorld::isApplication), clusters().stream())
-                .toList()) {
+        for (RunningCluster cluster : checked()) {
             try {
                 results.add(cluster.check());
             } catch (CheckFailedError failure) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 final class WorldEffects<T> implements Effects<T> {
 
     private final String name;
-    private final List<ClusterParts> clusters;
+    private final Supplier<List<ClusterParts>> members;
     private final WorldTimeline timeline;
     private final long beginMicros;
     private final ToLongFunction<String> counts;
@@ -42,17 +43,17 @@ final class WorldEffects<T> implements Effects<T> {
      */
     WorldEffects(
             String name,
-            List<ClusterParts> clusters,
+            Supplier<List<ClusterParts>> members,
             WorldTimeline timeline,
             long beginMicros,
             ToLongFunction<String> counts) {
         this.name = name;
-        this.clusters = clusters;
+        this.members = members;
         this.timeline = timeline;
         this.beginMicros = beginMicros;
         this.counts = counts;
-        this.clock = clusters.get(0).engine().journal();
-        this.log = clusters.get(0).engine().effects();
+        this.clock = members.get().get(0).engine().journal();
+        this.log = members.get().get(0).engine().effects();
         log.open(name);
     }
 
@@ -197,7 +198,7 @@ final class WorldEffects<T> implements Effects<T> {
     }
 
     private ClusterParts ownerOf(List<String> sources) {
-        List<ClusterParts> readable = clusters.stream()
+        List<ClusterParts> readable = members.get().stream()
                 .filter(cluster -> cluster.engine().sources().isPresent())
                 .toList();
         if (readable.isEmpty()) {

@@ -4,15 +4,15 @@ import io.embeddedcluster.internal.engine.Firing;
 import java.util.random.RandomGenerator;
 
 /** Counts the matches of a fault, and decides at which of them the fault fires. Threading: any thread. */
-final class Trigger {
+public final class Trigger {
 
     private final Firing firing;
     private final RandomGenerator random;
     private long matchedCount;
     private long firedCount;
 
-    /** @param random random numbers that only this fault uses */
-    Trigger(Firing firing, RandomGenerator random) {
+    /** Makes a trigger with random numbers that only this fault uses. */
+    public Trigger(Firing firing, RandomGenerator random) {
         this.firing = firing;
         this.random = random;
     }
@@ -22,7 +22,7 @@ final class Trigger {
      *
      * @return whether the fault fires at this match
      */
-    synchronized boolean fires() {
+    public synchronized boolean fires() {
         matchedCount++;
         boolean isDue = matchedCount >= firing.first() && firedCount < firing.count();
         if (!isDue || (firing.probability() < 1 && random.nextDouble() >= firing.probability())) {
@@ -33,7 +33,7 @@ final class Trigger {
     }
 
     /** {@return how often the fault has fired so far} */
-    synchronized long firedCount() {
+    public synchronized long firedCount() {
         return firedCount;
     }
 }

@@ -1,6 +1,8 @@
 package io.embeddedcluster.zeromq.internal.engine;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -13,27 +15,37 @@ import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.PortReservation;
+import io.embeddedcluster.internal.world.Closings;
+import io.embeddedcluster.zeromq.internal.message.LinkHistory;
+import io.embeddedcluster.zeromq.internal.message.MessageRules;
+import io.embeddedcluster.zeromq.internal.wire.ConnectionView;
 import io.embeddedcluster.zeromq.internal.wire.LinkNode;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Runs one node that passes each connection on to a socket that binds. Threading: any thread but an event loop. */
 public final class ZeroMqEngine extends LiveEngine {
     private final LinkPlan plan;
     private final String boundEndpoint;
+    private final NodeSlot<LinkNode> slot;
     private final NodeControl node;
+    private final MessageRules rules;
+    private final LinkHistory history;
 
     private ZeroMqEngine(LiveNodes live, LinkPlan plan) {
         super(live);
         this.plan = plan;
         boundEndpoint = plan.boundEndpoint().isEmpty() ? "tcp://127.0.0.1:" + freePort() : plan.boundEndpoint();
         InetSocketAddress binder = LinkPlan.resolve(boundEndpoint);
-        NodeSlot<LinkNode> slot = live.add(
+        rules = new MessageRules(plan.name(), this);
+        history = new LinkHistory(plan.name(), this);
+        slot = live.add(
                 new NodeName(plan.name()),
                 plan.port(),
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new LinkNode(host, binder));
+                host -> new LinkNode(host, binder, rules, history.ledger()));
         node = new SlotControl(1, slot);
         slot.start();
         live.markUp();
@@ -100,6 +112,41 @@ public final class ZeroMqEngine extends LiveEngine {
 
     @Override
     public CheckResult check() {
-        return new CheckResult(List.of(), "the link counts no messages");
+        return new CheckResult(List.of(), history.ledger().summary());
+    }
+
+    @Override
+    public void forgetEarlierTests() {
+        history.ledger().forget();
+    }
+
+    @Override
+    public boolean hasHistory() {
+        return true;
+    }
+
+    @Override
+    public History history() {
+        return history;
+    }
+
+    @Override
+    public Optional<MessageSources> sources() {
+        return Optional.of(history);
+    }
+
+    /** {@return the faults of whole messages} */
+    public MessageRules rules() {
+        return rules;
+    }
+
+    /** {@return the open connections and the latest ended connections, oldest first} */
+    public List<ConnectionView> connections() {
+        return slot.ask("list its connections", LinkNode::connections).orElse(List.of());
+    }
+
+    @Override
+    protected void closeNodes() {
+        Closings.runAll(List.of(super::closeNodes, history::close, rules::endAll));
     }
 }

@@ -1,0 +1,133 @@
+package io.embeddedcluster.zeromq.internal.message;
+
+import io.embeddedcluster.internal.journal.EventJournal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Counts what has become of each message that has reached the link. It needs no history, and tells the history if that is on. */
+public final class MessageLedger {
+    private static final int NAMED_MESSAGES = 10;
+
+    /** What the link can do to a message. */
+    enum Mishap {
+        LOST("lost-message"),
+        DOUBLED("duplicate-message"),
+        REORDERED("reordered-message");
+
+        final String finding;
+
+        Mishap(String finding) {
+            this.finding = finding;
+        }
+    }
+
+    /** The messages with one mishap. */
+    private static final class Victims {
+        private final List<String> first = new ArrayList<>();
+        private long count;
+    }
+
+    private final String link;
+    private final EventJournal journal;
+    private final LinkHistory history;
+    private final Map<Mishap, Victims> victims = new TreeMap<>();
+    private final Set<String> unreadableReasons = new TreeSet<>();
+    private long passedCount;
+    private long insideCount;
+    private long endedCount;
+
+    /** Begins without messages. */
+    public MessageLedger(String link, EventJournal journal, LinkHistory history) {
+        this.link = link;
+        this.journal = journal;
+        this.history = history;
+    }
+
+    /** Counts a message that {@link #passed} or {@link #lost} will get, and returns the time in microseconds. */
+    public synchronized long arrived() {
+        insideCount++;
+        return journal.tick();
+    }
+
+    /** Counts a message that is about to leave the link. */
+    public synchronized void passed(LinkMessage message, int copyCount, boolean isOvertaken) {
+        insideCount--;
+        passedCount++;
+        history.passed(message, copyCount);
+        if (copyCount > 1) {
+            add(Mishap.DOUBLED, message, "has passed twice: a fault doubled it");
+        }
+        if (isOvertaken) {
+            add(Mishap.REORDERED, message, "has passed after a later message: a fault delayed it");
+        }
+    }
+
+    /** Counts a message that will never leave the link. The reason is a sentence. */
+    public synchronized void lost(LinkMessage message, String reason) {
+        insideCount--;
+        history.lost(message);
+        add(Mishap.LOST, message, "is lost: " + reason);
+    }
+
+    private void add(Mishap mishap, LinkMessage message, String story) {
+        Victims same = victims.computeIfAbsent(mishap, none -> new Victims());
+        if (same.count++ < NAMED_MESSAGES) {
+            same.first.add(message.text());
+        }
+        history.mishap(mishap.finding, message, story);
+    }
+
+    /** Counts the end of a connection that could carry messages. */
+    public synchronized void connectionEnded() {
+        endedCount++;
+    }
+
+    /** Notes a connection whose messages the link cannot count. The reason is the end of a sentence. */
+    public synchronized void unreadable(String reason) {
+        unreadableReasons.add(reason);
+        history.unreadable(reason);
+    }
+
+    /** Forgets all but the messages that still wait in the link. */
+    public synchronized void forget() {
+        victims.clear();
+        passedCount = 0;
+        endedCount = 0;
+    }
+
+    /** {@return what the link knows and what it cannot know, in one line} */
+    public String summary() {
+        boolean hasByteFaults = journal.entries().stream()
+                .anyMatch(
+                        entry -> entry.kind().equals("fault") && !entry.detail().contains(MessageRules.MARK));
+        synchronized (this) {
+            StringBuilder text = new StringBuilder("messages at " + link + ": " + passedCount + " passed");
+            for (Mishap mishap : Mishap.values()) {
+                Victims same = victims.getOrDefault(mishap, new Victims());
+                text.append(", ")
+                        .append(same.count)
+                        .append(' ')
+                        .append(mishap.name().toLowerCase(Locale.ROOT));
+                if (same.count > 0) {
+                    text.append(" (")
+                            .append(String.join(", ", same.first))
+                            .append(same.count > NAMED_MESSAGES ? ", …)" : ")");
+                }
+            }
+            text.append(insideCount == 0 ? "" : ", " + insideCount + " waiting");
+            if (endedCount > 0 || hasByteFaults) {
+                text.append(
+                        "; more may be lost on a connection that has ended or has had a fault, before or after the link counted them");
+            }
+            unreadableReasons.forEach(
+                    reason -> text.append("; the link cannot count the messages of a connection, because ")
+                            .append(reason));
+            return text.toString();
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.embeddedcluster.zeromq.internal.message;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.engine.Firing;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.engine.live.Trigger;
+import io.embeddedcluster.internal.fault.ActiveFaults;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The faults of whole messages that are in force. The first fault that fires decides. */
+public final class MessageRules {
+    /** A part of the description of each fault. */
+    static final String MARK = " of messages at [";
+
+    private final String link;
+    private final Engine engine;
+    private final List<Rule> rules = new CopyOnWriteArrayList<>();
+
+    /** Why the link cannot see messages; null until an encrypted connection has come. */
+    private volatile @Nullable String obstacle;
+
+    /** Begins without faults. */
+    public MessageRules(String link, Engine engine) {
+        this.link = link;
+        this.engine = engine;
+    }
+
+    /**
+     * Puts a fault in force. If an encrypted connection comes later, the end of the fault throws the refusal.
+     *
+     * @param choice describes the chosen messages, with a space before it
+     * @throws UnsupportedOperationException if the link has had an encrypted connection
+     */
+    public Fault add(
+            ActiveFaults active, MessageAction action, Predicate<LinkMessage> chosen, String choice, Firing firing) {
+        String description = action + MARK + link + "]" + choice + firing;
+        active.require(NodeCapability.REQUEST_FAULTS, description);
+        requireReadable(description);
+        Rule rule =
+                new Rule(description, action, chosen, new Trigger(firing, engine.random(engine.seed(), description)));
+        rules.add(rule);
+        return active.add(description, rule);
+    }
+
+    /** Ends all faults, as the end of the link does. */
+    public void endAll() {
+        rules.forEach(Rule::end);
+    }
+
+    private void requireReadable(String description) {
+        if (obstacle != null) {
+            throw new UnsupportedOperationException(
+                    description + " is not supported on an encrypted connection, because " + obstacle
+                            + " (expected: a fault of faults().connections(), or sockets without encryption)");
+        }
+    }
+
+    /** Refuses all present and later faults. The reason is the end of a sentence. */
+    public void refuse(String reason) {
+        obstacle = reason;
+    }
+
+    /** {@return what happens to a message} */
+    public MessageAction decide(LinkMessage message) {
+        for (Rule rule : rules) {
+            if (rule.chosen.test(message) && rule.trigger.fires()) {
+                engine.journal()
+                        .record(
+                                "cluster",
+                                "fault-fired",
+                                rule.description + ": message " + message.number() + " on the connection of "
+                                        + message.route().peer());
+                return rule.action;
+            }
+        }
+        return MessageAction.of(MessageAction.Kind.PASS);
+    }
+
+    private final class Rule implements Disturbance {
+        private final String description;
+        private final MessageAction action;
+        private final Predicate<LinkMessage> chosen;
+        private final Trigger trigger;
+
+        Rule(String description, MessageAction action, Predicate<LinkMessage> chosen, Trigger trigger) {
+            this.description = description;
+            this.action = action;
+            this.chosen = chosen;
+            this.trigger = trigger;
+        }
+
+        @Override
+        public long timesFired() {
+            return trigger.firedCount();
+        }
+
+        @Override
+        public boolean hasGivenUp() {
+            return obstacle != null;
+        }
+
+        @Override
+        public void end() {
+            if (rules.remove(this)) {
+                requireReadable(description);
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.embeddedcluster.zeromq.internal.wire;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.host.Stream;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** The connection of one socket that connects, and its continuation to the socket that binds. */
+final class Connection {
+    final LinkNode node;
+    final Direction toBinder;
+    final Direction fromBinder;
+    private final Stream connecting;
+    private final Stream binding;
+    private boolean isJoined;
+    private boolean isReady;
+    private boolean isUnreadable;
+    private boolean hasEnded;
+
+    Connection(LinkNode node, Stream connecting) {
+        this.node = node;
+        this.connecting = connecting;
+        toBinder = new Direction(this, true);
+        fromBinder = new Direction(this, false);
+        connecting.reading(false);
+        binding = node.host
+                .network()
+                .connect(node.binder.getAddress().getHostAddress(), node.binder.getPort(), fromBinder);
+    }
+
+    Stream stream(boolean isOfBinder) {
+        return isOfBinder ? binding : connecting;
+    }
+
+    String peer() {
+        return connecting.peer();
+    }
+
+    /** {@return whether the socket that binds has accepted the connection} */
+    boolean isJoined() {
+        return isJoined;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    void onJoined() {
+        isJoined = true;
+        toBinder.proceed();
+    }
+
+    void onIntroduction() {
+        ConnectionView view = view();
+        if (!isReady && !view.connectingType().isEmpty() && !view.bindingType().isEmpty()) {
+            isReady = true;
+            node.onReady(this);
+            record("connection-ready", "connecting=" + view.connectingType() + " binding=" + view.bindingType());
+        }
+    }
+
+    /** The other direction is not read either: a socket speaks an older protocol if its peer does. */
+    void onUnreadable(String reason, boolean isEncrypted) {
+        toBinder.stopReadingFrames();
+        fromBinder.stopReadingFrames();
+        if (!isUnreadable) {
+            isUnreadable = true;
+            record("connection-unreadable", "reason=" + reason);
+            node.ledger.unreadable(reason);
+            if (isEncrypted) {
+                node.rules.refuse(reason);
+            }
+        }
+    }
+
+    /** Ends both streams. The messages that wait in the link are lost. */
+    void end(String reason, Consumer<Stream> how) {
+        if (hasEnded) {
+            return;
+        }
+        hasEnded = true;
+        toBinder.loseAll();
+        fromBinder.loseAll();
+        if (isReady) {
+            node.ledger.connectionEnded();
+            record("connection-ended", "reason=" + reason);
+        }
+        how.accept(connecting);
+        how.accept(binding);
+    }
+
+    private void record(String kind, String detail) {
+        node.host.journal().record(kind, "peer=" + peer() + " " + detail);
+    }
+
+    EdgeRequest atEdge(String api, RequestSubject... socketTypes) {
+        TreeSet<RequestSubject> subjects = new TreeSet<>(List.of(socketTypes));
+        subjects.add(new RequestSubject("link", node.host.name().value()));
+        return new EdgeRequest(api, peer(), toBinder.sender().identity(), 0, subjects, false);
+    }
+
+    ConnectionView view() {
+        return new ConnectionView(
+                peer(),
+                toBinder.sender().type(),
+                fromBinder.sender().type(),
+                toBinder.sender().identity(),
+                toBinder.messageCount(),
+                fromBinder.messageCount(),
+                !hasEnded);
+    }
+}
