@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.fault.RequestFaults;
+import io.embeddedcluster.fault.Triggered;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param byName what each word does with its value
  * @param <S> the requests of one protocol
  */
-public record RequestChoices<S extends RequestFaults<S>>(Map<String, BiFunction<S, String, S>> byName) {
+public record RequestChoices<S extends Triggered<S>>(Map<String, BiFunction<S, String, S>> byName) {
 
     private static final String ONCE = "once";
 
@@ -25,7 +25,7 @@ public record RequestChoices<S extends RequestFaults<S>>(Map<String, BiFunction<
      *
      * @param subjects the names of what requests can be about, such as {@code topic}
      */
-    public static <S extends RequestFaults<S>> RequestChoices<S> withSubjects(
+    public static <S extends Triggered<S>> RequestChoices<S> withSubjects(
             Map<String, BiFunction<S, String, S>> subjects) {
         Map<String, BiFunction<S, String, S>> all = new TreeMap<>(subjects);
         all.put("times", (requests, count) -> requests.times(Quantities.count("times", count, 1)));
