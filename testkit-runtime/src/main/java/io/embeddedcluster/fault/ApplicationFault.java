@@ -45,5 +45,11 @@ public enum ApplicationFault {
     CANCEL_CONSUMER,
 
     /** Raises the memory alarm of a RabbitMQ node, so that all publishers are blocked for at least five seconds. */
-    BLOCK_PUBLISHERS
+    BLOCK_PUBLISHERS,
+
+    /** Silences the open connections of a ZeroMQ link, while new connections work. */
+    SILENCE_CONNECTIONS,
+
+    /** Resets the connections of a ZeroMQ link at one end, and the other end does not notice it. */
+    RESET_ONE_END
 }
