@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.world.World;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -117,6 +118,10 @@ class JmsClusterTest {
             assertThatThrownBy(() -> jms.faults().isolate(jms.active()))
                     .isInstanceOf(UnsupportedOperationException.class)
                     .hasMessageContaining("share a store");
+            LinkFaults link =
+                    jms.faults().link(jms.brokers().get(0), jms.brokers().get(1));
+            assertThatThrownBy(link::silence).hasMessageContaining("share a store");
+            assertThatThrownBy(link::resetSender).hasMessageContaining("share a store");
         }
     }
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
@@ -14,7 +15,9 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.HostAndPort;
@@ -28,9 +31,9 @@ class ForgottenConnectionTest {
     private static final int SOON_MILLIS = 50;
 
     private final RedisCluster redis =
-            RedisCluster.builder().singleServer().replicasPerMaster(1).start();
+            RedisCluster.builder().singleServer().replicasPerMaster(0).start();
     private final ClusterNode master = redis.node(1);
-    private final ClusterNode replica = redis.node(2);
+
     private final LinkFaults requests = redis.faults().clients().to(master);
 
     @AfterEach
@@ -87,8 +90,7 @@ class ForgottenConnectionTest {
             try (Jedis old = named(link.address());
                     Fault reset = link.responses().resetSender()) {
                 redis.await().until("the service has lost its client", () -> !knowsOldClient());
-                old.getConnection().setSoTimeout(SOON_MILLIS);
-                assertThatThrownBy(old::ping).hasRootCauseInstanceOf(SocketTimeoutException.class);
+                assertIsSilent(old);
                 assertThat(reset.timesFired()).isOne();
             }
             try (Jedis old = named(link.address());
@@ -104,19 +106,78 @@ class ForgottenConnectionTest {
     }
 
     @Test
+    void anInstanceOfAnApplicationMeetsTheFaultsOfClients() {
+        try (World world = World.of(redis)) {
+            String address = world.application("shop", 1, started -> () -> {})
+                    .instance(1)
+                    .properties()
+                    .getProperty("redis.nodes");
+            try (Jedis old = named(address);
+                    Fault reset = redis.faults().clients().from(master).resetSender()) {
+                redis.await().until("the server has lost the instance", () -> !knowsOldClient());
+                assertIsSilent(old);
+                assertThat(reset.timesFired()).isPositive();
+            }
+            try (Jedis old = named(address);
+                    Fault silence = requests.silence()) {
+                assertIsSilent(old);
+                assertThat(silence.timesFired()).isPositive();
+            }
+            assertThat(requests.reset()).isPositive();
+            redis.await().until("the reset has ended the silent connection", () -> !knowsOldClient());
+            try (Jedis old = named(address);
+                    Fault reset = requests.resetSender()) {
+                assertIsReset(old);
+                assertThat(knowsOldClient()).isTrue();
+                assertThat(reset.timesFired()).isPositive();
+            }
+        }
+    }
+
+    @Test
+    void aResetOfSomeConnectionsSparesTheOtherConnections() {
+        List<Jedis> clients =
+                Stream.generate(() -> named(master.address())).limit(40).toList();
+
+        int count = requests.onSomeConnections(0.5).reset();
+
+        assertThat(count).isStrictlyBetween(0, clients.size());
+        assertThat(clients.stream().filter(client -> catchThrowable(() -> pingAndClose(client)) != null))
+                .hasSize(count);
+    }
+
+    @Test
+    @Tag("comparison")
+    void nodesThatHaveOnlyTheirBusRefuseTheFaults() {
+        try (RedisCluster cluster =
+                RedisCluster.builder().masters(3).replicasPerMaster(0).start()) {
+            LinkFaults bus = cluster.faults().link(cluster.node(1), cluster.node(2));
+
+            assertThatThrownBy(bus::silence).hasMessageContaining("these nodes have no open connection");
+            assertThatThrownBy(bus::resetSender).isInstanceOf(UnsupportedOperationException.class);
+            assertThat(cluster.faults().active()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("comparison")
     void aReplicaFollowsAgainAfterEachOfTheFaults() {
-        List<Supplier<Fault>> faults = List.of(
-                redis.faults().link(replica, master)::resetSender,
-                redis.faults().link(master, replica)::resetSender,
-                redis.faults().between(master, replica)::silence);
-        try (Jedis atMaster = RawConnections.jedis(master);
-                Jedis atReplica = RawConnections.jedis(replica)) {
+        try (RedisCluster pair = RedisCluster.builder()
+                        .singleServer()
+                        .replicasPerMaster(1)
+                        .start();
+                Jedis atMaster = RawConnections.jedis(pair.node(1));
+                Jedis atReplica = RawConnections.jedis(pair.node(2))) {
+            List<Supplier<Fault>> faults = List.of(
+                    pair.faults().link(pair.node(2), pair.node(1))::resetSender,
+                    pair.faults().link(pair.node(1), pair.node(2))::resetSender,
+                    pair.faults().between(pair.node(1), pair.node(2))::silence);
             for (Supplier<Fault> inject : faults) {
                 try (Fault fault = inject.get()) {
                     atMaster.set("cart", fault.description());
                     assertThat(fault.timesFired()).isPositive();
                 }
-                redis.await()
+                pair.await()
                         .until(
                                 "the replica has the value",
                                 () -> atMaster.get("cart").equals(atReplica.get("cart")));
@@ -132,12 +193,19 @@ class ForgottenConnectionTest {
     }
 
     private static void assertIsReset(Jedis client) {
-        assertThatThrownBy(() -> {
-                    try (client) {
-                        client.ping();
-                    } // after a failed write, close() fails too
-                })
-                .isInstanceOf(JedisConnectionException.class);
+        assertThatThrownBy(() -> pingAndClose(client)).isInstanceOf(JedisConnectionException.class);
+    }
+
+    /** After a failed write, {@code close()} fails too. */
+    private static void pingAndClose(Jedis client) {
+        try (client) {
+            client.ping();
+        }
+    }
+
+    private static void assertIsSilent(Jedis client) {
+        client.getConnection().setSoTimeout(SOON_MILLIS);
+        assertThatThrownBy(client::ping).hasRootCauseInstanceOf(SocketTimeoutException.class);
     }
 
     private boolean knowsOldClient() {

@@ -84,6 +84,9 @@ public interface LinkFaults {
      *
      * <p>The connections never recover. After the fault is closed, an end that has sent data gets a reset, and an end that only waits for
      * data learns nothing. The fault fires once for each connection.
+     *
+     * @throws UnsupportedOperationException if the links are between two nodes that have no open connection. The votes and heartbeats of
+     *     the testkit's own nodes travel without a connection
      */
     default Fault silence() {
         throw LaterMethod.missingIn(this, "silence");
@@ -93,6 +96,7 @@ public interface LinkFaults {
      * Resets the open connections only at the end that sends over this link. For the other end, they are {@linkplain #silence silent}.
      *
      * @throws IllegalArgumentException if both directions are selected
+     * @throws UnsupportedOperationException if the link is between two nodes that have no open connection
      */
     default Fault resetSender() {
         throw LaterMethod.missingIn(this, "resetSender");

@@ -23,16 +23,17 @@ public interface Links {
     Disturbance turnAway(String node, boolean isSilent);
 
     /**
-     * Resets the connections that are open over these links.
+     * Resets the connections that are open over these links. The parameters are those of {@link #disturb}.
      *
      * @return how many connections were reset
      */
-    int reset(Collection<LinkName> links);
+    int reset(Collection<LinkName> links, String description, double share);
 
     /**
      * Makes the network forget the connections that are open over these links. The parameters are those of {@link #disturb}.
      *
      * @param resetsSender whether the end that sends over a link gets a reset at once
+     * @throws UnsupportedOperationException if the links are between two nodes that have no open connection
      */
     Disturbance forget(Collection<LinkName> links, String description, double share, boolean resetsSender);
 }

@@ -37,9 +37,9 @@ public record LinkInjector(Engine engine, ActiveFaults active, List<LinkName> li
 
     @Override
     public int reset() {
-        String description = "reset of connections over " + links;
+        String description = describe("reset of connections over " + links);
         active.require(NodeCapability.LINK_FAULTS, description);
-        int count = engine.links().reset(links);
+        int count = engine.links().reset(links, description, share);
         engine.record("reset", description + " connections=" + count);
         return count;
     }

@@ -230,6 +230,18 @@ public final class JmsEngine extends LiveEngine {
         return new FabricLinks(live) {
             @Override
             public Disturbance disturb(Collection<LinkName> links, String description, Toxic toxic, double share) {
+                requireTraffic(links, description);
+                return super.disturb(links, description, toxic, share);
+            }
+
+            @Override
+            public Disturbance forget(
+                    Collection<LinkName> links, String description, double share, boolean resetsSender) {
+                requireTraffic(links, description);
+                return super.forget(links, description, share, resetsSender);
+            }
+
+            private void requireTraffic(Collection<LinkName> links, String description) {
                 List<String> names = nodes.stream().map(NodeControl::name).toList();
                 if (sharesStore()
                         && links.stream().allMatch(link -> names.containsAll(List.of(link.from(), link.to())))) {
@@ -237,7 +249,6 @@ public final class JmsEngine extends LiveEngine {
                             description + " is not supported by " + name()
                                     + ", because its brokers share a store and send each other nothing (expected: a link of the clients, or an Artemis pair)");
                 }
-                return super.disturb(links, description, toxic, share);
             }
         };
     }

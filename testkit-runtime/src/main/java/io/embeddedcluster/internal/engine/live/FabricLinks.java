@@ -9,11 +9,12 @@ import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.AcceptPolicy;
 import io.embeddedcluster.internal.host.live.Forgetting;
-import io.embeddedcluster.internal.host.live.LiveStream;
 import io.embeddedcluster.internal.host.toxic.InstalledToxic;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.random.RandomGenerator;
 
 /** The links between the nodes of a running cluster, and between clients and nodes. Threading: any thread but an event loop. */
 public class FabricLinks implements Links {
@@ -60,10 +61,18 @@ public class FabricLinks implements Links {
     }
 
     @Override
-    public final int reset(Collection<LinkName> links) {
-        return fromNodes(links).stream()
-                .mapToInt(sent -> live.slot(sent.from()).onStreams(link(sent), LiveStream::breakOff))
-                .sum();
+    public final int reset(Collection<LinkName> links, String description, double share) {
+        RandomGenerator random = live.faultRandom(description);
+        AtomicInteger count = new AtomicInteger();
+        for (LinkName sent : fromNodes(links)) {
+            live.slot(sent.from()).onStreams(link(sent), stream -> {
+                if (random.nextDouble() < share) {
+                    count.incrementAndGet();
+                    stream.breakOff();
+                }
+            });
+        }
+        return count.get();
     }
 
     @Override
@@ -73,7 +82,12 @@ public class FabricLinks implements Links {
             Forgetting.Reset reset = !resetsSender
                     ? Forgetting.Reset.NONE
                     : links.contains(sent) ? Forgetting.Reset.NODE : Forgetting.Reset.PEER;
-            live.slot(sent.from()).onStreams(link(sent), stream -> fault.strike(stream, reset));
+            int openCount = live.slot(sent.from()).onStreams(link(sent), stream -> fault.strike(stream, reset));
+            if (openCount == 0 && !sent.to().equals(LinkName.CLIENT)) {
+                throw new UnsupportedOperationException(
+                        description + " is not supported, because these nodes have no open connection,"
+                                + " and votes and heartbeats travel without one (expected: a cut, a black hole, or nodes that are connected)");
+            }
         }
         return Disturbance.of(fault::connectionCount, fault::end);
     }
