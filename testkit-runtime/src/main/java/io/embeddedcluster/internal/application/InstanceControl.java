@@ -27,6 +27,9 @@ final class InstanceControl implements NodeControl {
     private static final Duration START_LIMIT = Duration.ofMinutes(1);
     static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(30);
 
+    /** A process releases its ports when it dies, but an instance in the JVM only when its threads have ended. */
+    private static final Duration RELEASE_LIMIT = Duration.ofSeconds(3);
+
     private final int id;
     private final ApplicationEngine engine;
     private final LiveNodes live;
@@ -87,6 +90,12 @@ final class InstanceControl implements NodeControl {
     /** A fault can kill the instance while its factory runs, so this method waits without the lock. */
     @Override
     public void start() {
+        if (engine.servers().stream().anyMatch(member -> !member.production().hasServers())) {
+            Polling.await(
+                    name() + " has released its ports",
+                    RELEASE_LIMIT,
+                    () -> life == null || isRunning() || !life().hasThreads());
+        }
         Life next = boot();
         CompletableFuture<AutoCloseable> started = next.begin(engine.factory());
         Polling.await(

@@ -115,6 +115,10 @@ final class Life {
                 .map(InstanceProcess.class::cast);
     }
 
+    boolean hasThreads() {
+        return threads.activeCount() > 0;
+    }
+
     /** Closes the application, and interrupts its threads meanwhile. Returns whether {@code close()} has returned in time. */
     boolean force() {
         CompletableFuture<?> closing = close();

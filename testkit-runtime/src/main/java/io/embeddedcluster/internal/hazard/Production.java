@@ -102,6 +102,11 @@ public class Production {
         return List.of();
     }
 
+    /** {@return whether the nodes are servers} Otherwise they only connect the clients, an instance can listen on a port, and the system names its own hazards of connections. */
+    public boolean hasServers() {
+        return true;
+    }
+
     /** {@return a name for what the servers keep for the sender of a request, such as its session} Threading: any thread. */
     public Optional<String> presence(EdgeRequest request) {
         return Optional.empty();

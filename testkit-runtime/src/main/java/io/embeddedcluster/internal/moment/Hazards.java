@@ -36,19 +36,22 @@ final class Hazards {
     /** {@return the hazards at the requests to one member} */
     static List<Hazard> ofRequests(ClusterParts member) {
         Set<Capability> capabilities = member.engine().capabilities();
-        return !capabilities.contains(NodeCapability.REQUEST_FAULTS)
-                ? List.of()
-                : Stream.of(
-                                member.production().hazards().stream(),
+        if (!capabilities.contains(NodeCapability.REQUEST_FAULTS)) {
+            return List.of();
+        }
+        Stream<Hazard> common = member.production().hasServers()
+                ? Stream.of(
                                 ofConnections(),
                                 ofInstances(REQUESTS, 3, Optional.of(new Verdict.Drop())),
                                 ofServers(member))
                         .flatMap(some -> some)
-                        .toList();
+                : ofInstances(REQUESTS, 3, Optional.of(new Verdict.Reset()));
+        return Stream.concat(member.production().hazards().stream(), common).toList();
     }
 
-    /** {@return the hazards at an effect, in a world with these members} */
+    /** {@return the hazards at an effect, in a world with these members} If instances can listen, a second instance would find its port taken. */
     static List<Hazard> ofEffects(List<ClusterParts> members) {
+        boolean canAdd = members.stream().allMatch(member -> member.production().hasServers());
         return Stream.of(
                         ofInstances(EFFECTS, 1, Optional.empty()),
                         Stream.of(
@@ -71,7 +74,8 @@ final class Hazards {
                                         })),
                         members.stream().flatMap(member -> member.production().hazards().stream()))
                 .flatMap(some -> some)
-                .filter(hazard -> hazard.apis().test(Hazard.EFFECT))
+                .filter(hazard -> hazard.apis().test(Hazard.EFFECT)
+                        && (canAdd || !hazard.name().equals("add-instance")))
                 .toList();
     }
 
