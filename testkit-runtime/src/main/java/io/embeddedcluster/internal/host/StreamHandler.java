@@ -34,4 +34,9 @@ public interface StreamHandler {
     default void onFailed(String reason) {
         onClosed(reason);
     }
+
+    /** A fault or a limit has reset a TCP connection at this end. By default, this calls {@link #onClosed}. */
+    default void onAborted(String reason) {
+        onClosed(reason);
+    }
 }

@@ -38,6 +38,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     private @Nullable StreamHandler handler;
     private Optional<String> certificateName = Optional.empty();
     private boolean closed;
+    private boolean isAborted;
     private boolean reading = true;
     private boolean flushScheduled;
     private long backlogBytes;
@@ -141,7 +142,12 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        closedByPeer("connection closed by " + peer);
+        String reason = "connection closed by " + peer;
+        if (isAborted) {
+            incoming.carry(ending(last -> last.onAborted(reason)));
+        } else {
+            closedByPeer(reason);
+        }
     }
 
     @Override
@@ -300,6 +306,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     }
 
     private void abort() {
+        isAborted = true;
         Sockets.reset(channel);
     }
 
