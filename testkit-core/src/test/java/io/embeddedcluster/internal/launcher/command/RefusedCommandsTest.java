@@ -100,6 +100,8 @@ class RefusedCommandsTest {
             cut broker-1                        => link: broker-1 (expected: as in client->broker-1, or client<->broker-1
             cut broker-1->broker-1              => broker-1 has no link to itself
             black-hole client->broker-9         => no node broker-9 (expected: one of [
+            silence broker-1                    => link: broker-1 (expected: as in client->broker-1
+            reset-sender client<->broker-1      => both ends send over [client->broker-1, broker-1->client] (expected: one direction
             latency client->broker-1            => latency client->broker-1 (expected: latency <link> <time>)
             latency client->broker-1 fast       => time: fast (expected: 1ms to 365d
             bandwidth client->broker-1 0        => bytes-per-second: 0 (expected: 1 to 9223372036854775807)
