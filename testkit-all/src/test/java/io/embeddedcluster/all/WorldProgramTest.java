@@ -93,12 +93,30 @@ class WorldProgramTest {
     }
 
     @Test
+    @Tag("comparison")
+    void zeroMqLinkJoinsTheWorld() throws Exception {
+        Result result = run(
+                "start redis --single zeromq --name prices",
+                "status",
+                "drop-message prices->client once",
+                "silence client<->prices",
+                "heal",
+                "check");
+
+        assertThat(result.lines())
+                .anyMatch(line -> line.startsWith("zeromq.prices.bind=tcp://127.0.0.1:"))
+                .anyMatch(line -> line.startsWith("ok ") && line.contains("messages at prices"))
+                .contains("ok redis-1=up prices=up faults=0", "ok 2 healed");
+        assertThat(result.status()).isZero();
+    }
+
+    @Test
     void startWithoutASystemNamesTheSystems() throws Exception {
         Result result = run("start");
 
         assertThat(result.lines().get(0))
                 .startsWith("systems: [] (expected: some of ")
-                .contains("kafka", "redis", "jms");
+                .contains("kafka", "redis", "jms", "zeromq");
         assertThat(result.status()).isEqualTo(2);
     }
 }
