@@ -49,6 +49,10 @@ final class Route {
         forgotten = new ForgottenConnection(answer -> atEnd.execute(() -> loop.execute(answer)), this::resetSender);
     }
 
+    boolean isForgotten() {
+        return forgotten != null;
+    }
+
     /** Lets packets pass again, so that a reset can reach both ends. */
     void restore() {
         forgotten = null;

@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.Packet;
 import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.StreamHandler;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -26,11 +25,9 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
 
     private static final String PROGRAM = "program of the node";
 
-    /** Netty encrypts all that was written before it sends any of it. With slices, the client decrypts while the node still encrypts. */
-    private static final int TLS_SLICE_BYTES = 64 * 1024;
-
     private final LiveHost host;
     private final Channel channel;
+    private final SocketWriter writer;
     private final String peer;
     private final Route incoming;
     private final Route outgoing;
@@ -40,7 +37,6 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     private boolean closed;
     private boolean isAborted;
     private boolean reading = true;
-    private boolean flushScheduled;
     private long backlogBytes;
 
     /** How many pieces of data have reached the machine, and wait for a paused or slow node. */
@@ -50,6 +46,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
             LiveHost host, Channel channel, String peer, Link incoming, Link outgoing, Consumer<TcpStream> whenOpen) {
         this.host = host;
         this.channel = channel;
+        this.writer = new SocketWriter(channel);
         this.peer = peer;
         this.incoming = new Route(incoming, host.machine(), this::abort);
         this.outgoing = new Route(
@@ -210,22 +207,6 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         return backlogBytes < MAX_WRITABLE_BACKLOG_BYTES;
     }
 
-    /**
-     * Sends the first write of each turn of the event loop at once, because the peer may wait for it. The other writes of this turn are
-     * sent with one system call.
-     */
-    private void flushSoon() {
-        if (flushScheduled) {
-            return;
-        }
-        flushScheduled = true;
-        channel.flush();
-        channel.eventLoop().execute(() -> {
-            flushScheduled = false;
-            channel.flush();
-        });
-    }
-
     @Override
     public void reading(boolean enabled) {
         reading = enabled;
@@ -315,6 +296,9 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
             return false;
         }
         closed = true;
+        if (incoming.isForgotten()) {
+            channel.config().setAutoRead(true); // the next data of the peer must get its reset
+        }
         host.network().closed(this);
         return true;
     }
@@ -446,14 +430,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
 
         @Override
         public void deliver() {
-            ByteBuf bytes = Unpooled.wrappedBuffer(pieces);
-            if (size > TLS_SLICE_BYTES && channel.pipeline().get(TlsDetector.HANDLER) != null) {
-                while (bytes.readableBytes() > TLS_SLICE_BYTES) {
-                    channel.writeAndFlush(bytes.readRetainedSlice(TLS_SLICE_BYTES));
-                }
-            }
-            channel.write(bytes).addListener(written -> sent(size));
-            flushSoon();
+            writer.write(Unpooled.wrappedBuffer(pieces), () -> sent(size));
         }
 
         @Override
