@@ -10,6 +10,7 @@ import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.zeromq.internal.engine.LinkPlan;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
+import io.embeddedcluster.zeromq.internal.hazard.SocketFaults;
 import java.util.List;
 
 /**
@@ -26,7 +27,7 @@ public final class ZeroMqLink implements RunningCluster {
 
     ZeroMqLink(LinkPlan plan, long seed) {
         engine = ZeroMqEngine.start(plan, seed);
-        handle = engine.newHandle();
+        handle = new EngineHandle(engine, (active, nodes) -> new SocketFaults(engine, active, nodes));
         faults = new ZeroMqFaults(handle, engine.rules());
         ClusterParts.register(this, handle.faults());
     }

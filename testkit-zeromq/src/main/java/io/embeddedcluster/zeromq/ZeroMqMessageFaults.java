@@ -16,8 +16,7 @@ import java.util.Optional;
  * Injects faults into whole messages, with all their frames. Commands, heartbeats and subscriptions are left alone. If several faults are in force, the
  * oldest fault that fires takes the message, and the later faults do not count this message.
  *
- * <p>On an encrypted connection, the link cannot see messages. Each fault then throws an {@link UnsupportedOperationException}: at once if the link has had
- * such a connection, and otherwise when the fault or the link is closed.
+ * <p>The link cannot see the messages of a connection that is encrypted, does not speak ZMTP 3, or has had a message of more than 64 MiB. Each fault then throws an {@link UnsupportedOperationException}: at once if such a connection is open, and if it comes later, when the fault or the link is closed.
  *
  * <p>Immutable. Threading: any thread but an event loop.
  */

@@ -24,7 +24,7 @@ public record LinkPlan(String name, String boundEndpoint, int port) {
         }
     }
 
-    /** {@return the address of the socket that binds} A socket that binds all interfaces also has the loopback address. */
+    /** {@return the address of the socket that binds, with an IP address as its host} A socket that binds all interfaces also has the loopback address. */
     static InetSocketAddress resolve(String endpoint) {
         Matcher parts = TCP.matcher(endpoint);
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65_535) {
@@ -32,6 +32,7 @@ public record LinkPlan(String name, String boundEndpoint, int port) {
                     + "\" (expected: tcp://host:port with the number of the port, as in tcp://127.0.0.1:5555)");
         }
         boolean isAnyInterface = Set.of("*", "0.0.0.0").contains(parts.group(1));
-        return Relay.resolveUpstream((isAnyInterface ? LiveNodes.ADDRESS : parts.group(1)) + ":" + parts.group(2));
+        return Relay.resolveUpstream(
+                Relay.resolve((isAnyInterface ? LiveNodes.ADDRESS : parts.group(1)) + ":" + parts.group(2)));
     }
 }

@@ -11,7 +11,6 @@ import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
-import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.PortReservation;
@@ -34,18 +33,28 @@ public final class ZeroMqEngine extends LiveEngine {
     private final MessageRules rules;
     private final LinkHistory history;
 
-    private ZeroMqEngine(LiveNodes live, LinkPlan plan) {
+    /** Keeps other testkits away from a free endpoint; empty if the test has chosen the endpoint. */
+    private final Optional<PortReservation> boundPort;
+
+    private ZeroMqEngine(LiveNodes live, LinkPlan plan, Optional<PortReservation> boundPort) {
         super(live);
         this.plan = plan;
-        boundEndpoint = plan.boundEndpoint().isEmpty() ? "tcp://127.0.0.1:" + freePort() : plan.boundEndpoint();
+        this.boundPort = boundPort;
+        boundEndpoint = boundPort
+                .map(port -> "tcp://" + LiveNodes.ADDRESS + ":" + port.address().getPort())
+                .orElse(plan.boundEndpoint());
         InetSocketAddress binder = LinkPlan.resolve(boundEndpoint);
-        rules = new MessageRules(plan.name(), this);
         history = new LinkHistory(plan.name(), this);
+        rules = new MessageRules(plan.name(), this, history.ledger());
         slot = live.add(
                 new NodeName(plan.name()),
                 plan.port(),
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new LinkNode(host, binder, rules, history.ledger()));
+                host -> new LinkNode(host, binder.getHostString(), binder.getPort(), rules, history.ledger()));
+        if (slot.address().equals(binder)) {
+            throw new IllegalArgumentException(
+                    "port: " + binder.getPort() + " (expected: another port than that of the socket that binds)");
+        }
         node = new SlotControl(1, slot);
         slot.start();
         live.markUp();
@@ -56,27 +65,21 @@ public final class ZeroMqEngine extends LiveEngine {
      *
      * @param seed of all random numbers; 0 for a random seed
      * @throws IllegalArgumentException if the endpoint is malformed or is not of TCP
-     * @throws EngineException if the port is taken
+     * @throws IllegalStateException if the port is taken
      */
     public static ZeroMqEngine start(LinkPlan plan, long seed) {
         LiveNodes live = new LiveNodes(LiveNodes.seedFor(seed));
+        Optional<PortReservation> boundPort = Optional.empty();
         try {
-            return new ZeroMqEngine(live, plan);
+            if (plan.boundEndpoint().isEmpty()) {
+                boundPort = Optional.of(PortReservation.forProcess("the socket behind " + plan.name(), 0));
+            }
+            return new ZeroMqEngine(live, plan, boundPort);
         } catch (RuntimeException failure) {
+            boundPort.ifPresent(PortReservation::close);
             live.close();
             throw failure;
         }
-    }
-
-    private static int freePort() {
-        try (PortReservation port = PortReservation.forProcess("a socket", 0)) {
-            return port.address().getPort();
-        }
-    }
-
-    /** {@return the general half of the public handle} */
-    public EngineHandle newHandle() {
-        return new EngineHandle(this);
     }
 
     /** {@return the link that the test has asked for} */
@@ -147,6 +150,7 @@ public final class ZeroMqEngine extends LiveEngine {
 
     @Override
     protected void closeNodes() {
-        Closings.runAll(List.of(super::closeNodes, history::close, rules::endAll));
+        Closings.runAll(List.of(
+                super::closeNodes, history::close, () -> boundPort.ifPresent(PortReservation::close), rules::endAll));
     }
 }

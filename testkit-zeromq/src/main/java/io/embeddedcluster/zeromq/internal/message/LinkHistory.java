@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The messages of a link as operations, as findings, and as causes of effects. */
 public final class LinkHistory implements History, MessageSources, QueueCheck.Queues, AutoCloseable {
@@ -46,8 +45,6 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
 
     /** For each direction with messages, their first route; empty if they have had several routes. */
     private final Map<String, Optional<LinkMessage.Route>> routes = new ConcurrentHashMap<>();
-
-    private volatile @Nullable String obstacle;
 
     /** Makes a history that is off. */
     public LinkHistory(String link, Engine engine) {
@@ -69,41 +66,44 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
         return link + (isToBinder ? "/to-binder" : "/from-binder");
     }
 
+    /** Each message that reaches the link calls for an effect, also if the link then loses it. */
+    void arrived(LinkMessage message) {
+        if (isRecording()) {
+            routes.merge(
+                    source(message.route().isToBinder()),
+                    Optional.of(message.route()),
+                    (first, next) -> first.equals(next) ? first : Optional.empty());
+            addEvent(QueueEvent.Kind.SENT, message, message.fields());
+        }
+    }
+
     void passed(LinkMessage message, int copyCount) {
         if (isRecording()) {
-            LinkMessage.Route route = message.route();
-            String source = source(route.isToBinder());
-            routes.merge(source, Optional.of(route), (first, next) -> first.equals(next) ? first : Optional.empty());
             record(message, copyCount);
-            String id = route.peer() + "#" + message.number();
-            String receiver = route.receiver().replace("client ", "");
-            events.add(new QueueEvent(
-                    QueueEvent.Kind.SENT,
-                    source,
-                    id,
-                    message.fields(),
-                    "",
-                    "",
-                    QueueEvent.Answer.UNASKED,
-                    events.tick()));
             for (int i = 0; i < copyCount; i++) {
-                events.add(new QueueEvent(
-                        QueueEvent.Kind.TAKEN,
-                        source,
-                        id,
-                        Map.of(),
-                        "",
-                        receiver,
-                        QueueEvent.Answer.SENT,
-                        events.tick()));
+                addEvent(QueueEvent.Kind.TAKEN, message, Map.of());
             }
         }
     }
 
-    void lost(LinkMessage message) {
+    void lost(LinkMessage message, String reason) {
         if (isRecording()) {
             record(message, 0);
+            addEvent(QueueEvent.Kind.REMOVED, message, Map.of(QueueEvent.REASON, reason));
         }
+    }
+
+    private void addEvent(QueueEvent.Kind kind, LinkMessage message, Map<String, String> fields) {
+        LinkMessage.Route route = message.route();
+        events.add(new QueueEvent(
+                kind,
+                source(route.isToBinder()),
+                route.peer() + "#" + message.number(),
+                fields,
+                "",
+                route.receiver().replace("client ", ""),
+                QueueEvent.Answer.SENT,
+                events.tick()));
     }
 
     private void record(LinkMessage message, int copyCount) {
@@ -135,10 +135,6 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
                 outcome,
                 message.micros(),
                 engine.journal().tick());
-    }
-
-    void unreadable(String reason) {
-        obstacle = reason;
     }
 
     @Override
@@ -194,7 +190,7 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
 
     @Override
     public Set<String> names() {
-        return Set.of(source(true), source(false));
+        return ledger.obstacle().isPresent() ? Set.of(source(true), source(false)) : Set.copyOf(routes.keySet());
     }
 
     /** A link stores nothing. */
@@ -205,7 +201,7 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
 
     @Override
     public boolean has(String source) {
-        return source.equals(link) || effects.has(source);
+        return source.equals(link) ? !names().isEmpty() : effects.has(source);
     }
 
     @Override
@@ -214,10 +210,11 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
             List<ReportedEffect> reported) {
-        if (obstacle != null) {
+        Optional<String> obstacle = ledger.obstacle();
+        if (obstacle.isPresent()) {
             return unknown(
                     query,
-                    link + " cannot see the messages of a connection, because " + obstacle
+                    link + " cannot see the messages of a connection, because " + obstacle.get()
                             + " (expected: a comparison with another list of effects)");
         }
         List<String> directions = sources.stream().map(this::direction).toList();

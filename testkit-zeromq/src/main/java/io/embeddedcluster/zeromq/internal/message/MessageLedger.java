@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,22 +37,32 @@ public final class MessageLedger {
     private final EventJournal journal;
     private final LinkHistory history;
     private final Map<Mishap, Victims> victims = new TreeMap<>();
-    private final Set<String> unreadableReasons = new TreeSet<>();
+
+    /** Why the link cannot read connections of the present test. */
+    private final Set<String> obstacles = new TreeSet<>();
+
+    /** The obstacle of each unreadable connection that is still open. */
+    private final List<String> openObstacles = new ArrayList<>();
+
     private long passedCount;
     private long insideCount;
     private long endedCount;
 
-    /** Begins without messages. */
-    public MessageLedger(String link, EventJournal journal, LinkHistory history) {
+    MessageLedger(String link, EventJournal journal, LinkHistory history) {
         this.link = link;
         this.journal = journal;
         this.history = history;
     }
 
-    /** Counts a message that {@link #passed} or {@link #lost} will get, and returns the time in microseconds. */
-    public synchronized long arrived() {
-        insideCount++;
+    /** {@return the time of the link} */
+    public long nowMicros() {
         return journal.tick();
+    }
+
+    /** Counts a message that {@link #passed} or {@link #lost} will get. */
+    public synchronized void arrived(LinkMessage message) {
+        insideCount++;
+        history.arrived(message);
     }
 
     /** Counts a message that is about to leave the link. */
@@ -70,7 +81,7 @@ public final class MessageLedger {
     /** Counts a message that will never leave the link. The reason is a sentence. */
     public synchronized void lost(LinkMessage message, String reason) {
         insideCount--;
-        history.lost(message);
+        history.lost(message, reason);
         add(Mishap.LOST, message, "is lost: " + reason);
     }
 
@@ -89,22 +100,37 @@ public final class MessageLedger {
 
     /** Notes a connection whose messages the link cannot count. The reason is the end of a sentence. */
     public synchronized void unreadable(String reason) {
-        unreadableReasons.add(reason);
-        history.unreadable(reason);
+        obstacles.add(reason);
+        openObstacles.add(reason);
     }
 
-    /** Forgets all but the messages that still wait in the link. */
+    /** Notes the end of a connection that {@link #unreadable} has got. */
+    public synchronized void unreadableEnded(String reason) {
+        openObstacles.remove(reason);
+    }
+
+    synchronized Optional<String> obstacle() {
+        return obstacles.stream().findFirst();
+    }
+
+    synchronized Optional<String> openObstacle() {
+        return openObstacles.stream().findFirst();
+    }
+
+    /** Forgets all but the messages that still wait in the link, and the connections that are still open. */
     public synchronized void forget() {
         victims.clear();
+        obstacles.retainAll(openObstacles);
         passedCount = 0;
         endedCount = 0;
     }
 
     /** {@return what the link knows and what it cannot know, in one line} */
     public String summary() {
-        boolean hasByteFaults = journal.entries().stream()
-                .anyMatch(
-                        entry -> entry.kind().equals("fault") && !entry.detail().contains(MessageRules.MARK));
+        boolean hasByteFaults = journal.droppedCount() > 0
+                || journal.entries().stream()
+                        .anyMatch(entry ->
+                                entry.kind().equals("fault") && !entry.detail().contains(MessageRules.MARK));
         synchronized (this) {
             StringBuilder text = new StringBuilder("messages at " + link + ": " + passedCount + " passed");
             for (Mishap mishap : Mishap.values()) {
@@ -124,9 +150,8 @@ public final class MessageLedger {
                 text.append(
                         "; more may be lost on a connection that has ended or has had a fault, before or after the link counted them");
             }
-            unreadableReasons.forEach(
-                    reason -> text.append("; the link cannot count the messages of a connection, because ")
-                            .append(reason));
+            obstacles.forEach(reason -> text.append("; the link cannot count the messages of a connection, because ")
+                    .append(reason));
             return text.toString();
         }
     }

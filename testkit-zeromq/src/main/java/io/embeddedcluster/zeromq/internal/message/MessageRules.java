@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.live.Trigger;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.world.Closings;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -19,56 +20,50 @@ public final class MessageRules {
 
     private final String link;
     private final Engine engine;
+    private final MessageLedger ledger;
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
 
-    /** Why the link cannot see messages; null until an encrypted connection has come. */
-    private volatile @Nullable String obstacle;
-
     /** Begins without faults. */
-    public MessageRules(String link, Engine engine) {
+    public MessageRules(String link, Engine engine, MessageLedger ledger) {
+        this.ledger = ledger;
         this.link = link;
         this.engine = engine;
     }
 
     /**
-     * Puts a fault in force. If an encrypted connection comes later, the end of the fault throws the refusal.
+     * Puts a fault in force. If an unreadable connection comes later, the end of the fault throws the refusal.
      *
      * @param choice describes the chosen messages, with a space before it
-     * @throws UnsupportedOperationException if the link has had an encrypted connection
+     * @throws UnsupportedOperationException if the link cannot read the messages of an open connection
      */
     public Fault add(
             ActiveFaults active, MessageAction action, Predicate<LinkMessage> chosen, String choice, Firing firing) {
         String description = action + MARK + link + "]" + choice + firing;
         active.require(NodeCapability.REQUEST_FAULTS, description);
-        requireReadable(description);
         Rule rule =
                 new Rule(description, action, chosen, new Trigger(firing, engine.random(engine.seed(), description)));
-        rules.add(rule);
+        rules.add(rule); // first, so that a connection that comes now finds the rule
+        ledger.openObstacle().ifPresent(reason -> {
+            rule.obstacle = reason;
+            rule.end();
+        });
         return active.add(description, rule);
     }
 
     /** Ends all faults, as the end of the link does. */
     public void endAll() {
-        rules.forEach(Rule::end);
+        Closings.runAll(rules.stream().<Runnable>map(rule -> rule::end).toList());
     }
 
-    private void requireReadable(String description) {
-        if (obstacle != null) {
-            throw new UnsupportedOperationException(
-                    description + " is not supported on an encrypted connection, because " + obstacle
-                            + " (expected: a fault of faults().connections(), or sockets without encryption)");
-        }
-    }
-
-    /** Refuses all present and later faults. The reason is the end of a sentence. */
+    /** Refuses the faults that are in force. The reason is the end of a sentence. */
     public void refuse(String reason) {
-        obstacle = reason;
+        rules.forEach(rule -> rule.obstacle = reason);
     }
 
     /** {@return what happens to a message} */
     public MessageAction decide(LinkMessage message) {
         for (Rule rule : rules) {
-            if (rule.chosen.test(message) && rule.trigger.fires()) {
+            if (rule.obstacle == null && rule.chosen.test(message) && rule.trigger.fires()) {
                 engine.journal()
                         .record(
                                 "cluster",
@@ -86,6 +81,9 @@ public final class MessageRules {
         private final MessageAction action;
         private final Predicate<LinkMessage> chosen;
         private final Trigger trigger;
+
+        /** Why the link could not read a connection during this fault; null if it could read all. */
+        private volatile @Nullable String obstacle;
 
         Rule(String description, MessageAction action, Predicate<LinkMessage> chosen, Trigger trigger) {
             this.description = description;
@@ -106,8 +104,9 @@ public final class MessageRules {
 
         @Override
         public void end() {
-            if (rules.remove(this)) {
-                requireReadable(description);
+            if (rules.remove(this) && obstacle != null) {
+                throw new UnsupportedOperationException(description + " is not supported on a connection, because "
+                        + obstacle + " (expected: a fault of faults().connections(), which needs no messages)");
             }
         }
     }

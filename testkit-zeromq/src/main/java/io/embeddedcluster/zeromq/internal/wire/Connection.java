@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.host.Stream;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The connection of one socket that connects, and its continuation to the socket that binds. */
 final class Connection {
@@ -16,8 +17,10 @@ final class Connection {
     private final Stream binding;
     private boolean isJoined;
     private boolean isReady;
-    private boolean isUnreadable;
     private boolean hasEnded;
+
+    /** Why the link cannot read the messages; null if it can. */
+    private @Nullable String obstacle;
 
     Connection(LinkNode node, Stream connecting) {
         this.node = node;
@@ -25,9 +28,7 @@ final class Connection {
         toBinder = new Direction(this, true);
         fromBinder = new Direction(this, false);
         connecting.reading(false);
-        binding = node.host
-                .network()
-                .connect(node.binder.getAddress().getHostAddress(), node.binder.getPort(), fromBinder);
+        binding = node.host.network().connect(node.binderAddress, node.binderPort, fromBinder);
     }
 
     Stream stream(boolean isOfBinder) {
@@ -62,16 +63,17 @@ final class Connection {
     }
 
     /** The other direction is not read either: a socket speaks an older protocol if its peer does. */
-    void onUnreadable(String reason, boolean isEncrypted) {
+    void onUnreadable(String reason) {
         toBinder.stopReadingFrames();
         fromBinder.stopReadingFrames();
-        if (!isUnreadable) {
-            isUnreadable = true;
+        if (obstacle == null) {
+            obstacle = reason;
             record("connection-unreadable", "reason=" + reason);
             node.ledger.unreadable(reason);
-            if (isEncrypted) {
-                node.rules.refuse(reason);
+            if (!isReady) {
+                node.onReady(this);
             }
+            node.rules.refuse(reason);
         }
     }
 
@@ -83,6 +85,9 @@ final class Connection {
         hasEnded = true;
         toBinder.loseAll();
         fromBinder.loseAll();
+        if (obstacle != null) {
+            node.ledger.unreadableEnded(obstacle);
+        }
         if (isReady) {
             node.ledger.connectionEnded();
             record("connection-ended", "reason=" + reason);

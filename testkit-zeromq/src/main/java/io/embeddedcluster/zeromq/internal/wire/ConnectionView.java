@@ -1,7 +1,7 @@
 package io.embeddedcluster.zeromq.internal.wire;
 
 /**
- * One connection whose sockets have both named their types.
+ * One connection whose sockets have both named their types, or that the link cannot read. Then the types can be empty.
  *
  * @param peer the side that connects, as the edge names it
  * @param identity of the socket that connects; empty if it has none

@@ -73,7 +73,7 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
 
     @Override
     public void onWritable() {
-        opposite().proceed();
+        opposite().adjustReading(); // runs no step, because the call can come in the middle of a step
     }
 
     @Override
@@ -106,6 +106,11 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
     }
 
     @Override
+    public void onAborted(String reason) {
+        onReset("the link has reset it");
+    }
+
+    @Override
     public void onUnread(ByteBuffer bytes) {
         steps.add(new Step(true, () -> target().send(bytes)));
     }
@@ -129,7 +134,8 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
         LinkMessage.Route route =
                 new LinkMessage.Route(connection.peer(), isToBinder, sender.type(), receiver.type(), target().peer());
         List<ByteBuffer> frames = sender.usesEnvelopes() || receiver.usesEnvelopes() ? withoutEnvelope(bodies) : bodies;
-        LinkMessage message = new LinkMessage(route, ++messageCount, frames, bytes, node.ledger.arrived());
+        LinkMessage message = new LinkMessage(route, ++messageCount, frames, bytes, node.ledger.nowMicros());
+        node.ledger.arrived(message);
         inside.put(message.number(), message);
         steps.add(new Step(false, () -> admit(message)));
     }
@@ -140,8 +146,8 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
     }
 
     @Override
-    public void onUnreadable(String reason, boolean isEncrypted) {
-        connection.onUnreadable(reason, isEncrypted);
+    public void onUnreadable(String reason) {
+        connection.onUnreadable(reason);
         opposite().proceed();
     }
 
@@ -159,6 +165,10 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
                 && (delayedCount == 0 || !steps.getFirst().needsAllEarlier())) {
             steps.removeFirst().action().run();
         }
+        adjustReading();
+    }
+
+    private void adjustReading() {
         boolean hasRoom = delayedCount < MAX_DELAYED_COUNT && delayedBytes < ZmtpReader.MAX_MESSAGE_BYTES;
         if (!connection.hasEnded()) {
             connection.stream(!isToBinder).reading(!isHeld && steps.isEmpty() && hasRoom && target().isWritable());
@@ -219,10 +229,8 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
     }
 
     private void cut(LinkMessage message) {
-        ByteBuffer[] pieces = message.copyOfBytes();
-        ByteBuffer whole = ByteBuffer.allocate(Buffers.size(pieces));
-        List.of(pieces).forEach(whole::put);
-        target().send(whole.slice(0, whole.capacity() / 2));
+        ByteBuffer whole = Buffers.joined(message.copyOfBytes());
+        target().send(whole.slice(0, whole.remaining() / 2));
         lose(message, "a fault ended the connection in the middle of it");
         connection.end("a fault has cut a message", Stream::close);
     }

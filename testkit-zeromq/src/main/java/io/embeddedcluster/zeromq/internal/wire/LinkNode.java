@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.zeromq.internal.message.MessageLedger;
 import io.embeddedcluster.zeromq.internal.message.MessageRules;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,21 +12,23 @@ public final class LinkNode implements NodeProgram {
     /** At the edge, the name of a new connection. The greeting of the side that connects waits for the verdict. */
     public static final String HANDSHAKE = "HANDSHAKE";
 
-    /** At the edge, the name of a message to the socket that binds. A message from this socket is an {@link EdgeRequest#MESSAGE}. */
+    /** At the edge, the name of a message to the socket that binds. A message from this socket is an {@code EdgeRequest.MESSAGE}. */
     public static final String SEND = "SEND";
 
     private static final int REMEMBERED_CONNECTIONS = 1_000;
 
     final Host host;
-    final InetSocketAddress binder;
+    final String binderAddress;
+    final int binderPort;
     final MessageRules rules;
     final MessageLedger ledger;
     private final List<Connection> connections = new ArrayList<>();
 
     /** Makes a node that does not listen yet. */
-    public LinkNode(Host host, InetSocketAddress binder, MessageRules rules, MessageLedger ledger) {
+    public LinkNode(Host host, String binderAddress, int binderPort, MessageRules rules, MessageLedger ledger) {
         this.host = host;
-        this.binder = binder;
+        this.binderAddress = binderAddress;
+        this.binderPort = binderPort;
         this.rules = rules;
         this.ledger = ledger;
     }

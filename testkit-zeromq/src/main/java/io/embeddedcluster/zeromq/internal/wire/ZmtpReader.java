@@ -38,7 +38,7 @@ final class ZmtpReader {
         void onMessage(List<ByteBuffer> bytes, List<ByteBuffer> bodies);
 
         /** The reader has given up. The reason is the end of a sentence. */
-        void onUnreadable(String reason, boolean isEncrypted);
+        void onUnreadable(String reason);
     }
 
     private final Parts parts;
@@ -82,11 +82,13 @@ final class ZmtpReader {
         if (greeting.get(0) != (byte) 0xff
                 || (count > SIGNATURE_END && (greeting.get(SIGNATURE_END) & 1) == 0)
                 || (count > MAJOR_VERSION && greeting.get(MAJOR_VERSION) < 3)) {
-            giveUp("it does not speak ZMTP 3", false);
+            giveUp("it does not speak ZMTP 3");
         } else if (count >= MECHANISM + MECHANISM_BYTES
                 && !Set.of("NULL", "PLAIN").contains(mechanism)) {
-            boolean isEncrypted = Set.of("CURVE", "GSSAPI").contains(mechanism);
-            giveUp(isEncrypted ? mechanism + " hides where its messages end" : "its mechanism is unknown", isEncrypted);
+            giveUp(
+                    Set.of("CURVE", "GSSAPI").contains(mechanism)
+                            ? "it is encrypted with " + mechanism
+                            : "its mechanism is unknown");
         }
         parts.onUnread(piece);
     }
@@ -102,14 +104,12 @@ final class ZmtpReader {
         }
     }
 
+    /** Sockets ignore the reserved flags, so the link ignores them too. */
     private void readHeader(byte next) {
-        int flags = header.put(next).get(0) & 0xff;
-        if (flags > (COMMAND | LONG) || flags == (COMMAND | MORE)) {
-            giveUp("a frame has the flags " + flags, false);
-        } else if (header.position() == headerBytes(header)) {
-            long size = (flags & LONG) == 0 ? header.get(1) & 0xff : header.getLong(1);
+        if (header.put(next).position() == headerBytes(header)) {
+            long size = (header.get(0) & LONG) == 0 ? header.get(1) & 0xff : header.getLong(1);
             if (size < 0 || size > MAX_MESSAGE_BYTES - heldBytes) {
-                giveUp("a message has more than " + MAX_MESSAGE_BYTES + " bytes", false);
+                giveUp("it has a message of more than " + (MAX_MESSAGE_BYTES >> 20) + " MiB");
             } else {
                 frame = ByteBuffer.allocate(header.position() + (int) size).put(header.flip());
                 header.clear();
@@ -140,9 +140,9 @@ final class ZmtpReader {
         }
     }
 
-    private void giveUp(String reason, boolean isEncrypted) {
+    private void giveUp(String reason) {
         stop();
-        parts.onUnreadable(reason, isEncrypted);
+        parts.onUnreadable(reason);
     }
 
     /** Hands over the beginning of a message. All later bytes are not read. */
