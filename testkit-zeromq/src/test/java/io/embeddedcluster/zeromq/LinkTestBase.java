@@ -30,7 +30,7 @@ abstract class LinkTestBase {
         ZMQ.Socket socket = context.createSocket(type);
         socket.setReceiveTimeOut(PATIENCE_MILLIS);
         socket.setSendTimeOut(PATIENCE_MILLIS);
-        socket.setHandshakeIvl(1_000); // JeroMQ sometimes never begins a handshake, also without a link
+        socket.setHandshakeIvl(1_000); // by default, a handshake that hangs costs 30 s
         return socket;
     }
 

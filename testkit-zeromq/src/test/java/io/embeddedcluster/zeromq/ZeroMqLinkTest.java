@@ -128,8 +128,9 @@ class ZeroMqLinkTest extends LinkTestBase {
     void heartbeatEndsASilentConnection() {
         ZMQ.Socket receiver = bind(SocketType.PULL);
         ZMQ.Socket sender = socket(SocketType.PUSH);
-        sender.setHeartbeatIvl(50);
-        sender.setHeartbeatTimeout(300);
+        sender.setHeartbeatIvl(300);
+        sender.setHeartbeatTimeout(250); // JeroMQ 0.6.0 can lose a time-out that is longer than the interval
+
         sender.connect(link.endpoint());
         send(sender, "a");
         expect(receiver, "a");
