@@ -11,8 +11,15 @@ import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.world.ServiceLink;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,6 +36,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 class ForgottenConnectionTest {
 
     private static final int SOON_MILLIS = 50;
+    private static final int STALL_MILLIS = 500;
 
     private final RedisCluster redis =
             RedisCluster.builder().singleServer().replicasPerMaster(0).start();
@@ -102,6 +110,31 @@ class ForgottenConnectionTest {
             assertThatIllegalArgumentException()
                     .isThrownBy(link::resetSender)
                     .withMessageContaining("expected: one direction");
+        }
+    }
+
+    /** The service reads nothing, so the link has stopped reading too. */
+    @Test
+    @Tag("comparison")
+    void aClientWithFullBuffersGetsItsResetAfterTheFault() throws IOException {
+        try (World world = World.of(redis);
+                ServerSocket service = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                SocketChannel client = SocketChannel.open();
+                Selector selector = Selector.open()) {
+            ServiceLink link = world.link("db", "127.0.0.1:" + service.getLocalPort());
+            client.connect(new InetSocketAddress(
+                    service.getInetAddress(), HostAndPort.from(link.address()).getPort()));
+            client.configureBlocking(false).register(selector, SelectionKey.OP_WRITE);
+            while (selector.select(key -> {}, STALL_MILLIS) > 0) {
+                client.write(ByteBuffer.allocate(65_536));
+            }
+
+            link.responses().resetSender().close();
+
+            world.await()
+                    .until(
+                            "the client has got a reset",
+                            () -> catchThrowable(() -> client.write(ByteBuffer.allocate(1))) != null);
         }
     }
 

@@ -159,7 +159,7 @@ class ForeignClientsTest {
 
         assertThatThrownBy(messages::drop)
                 .isInstanceOf(UnsupportedOperationException.class)
-                .hasMessageContaining("encrypted connection");
+                .hasMessageContaining("encrypted with CURVE");
         try (Fault cut = link.faults().toBinder().cut()) {
             push.send("hat");
             link.await().until("the cut holds data back", () -> cut.timesFired() > 0);
