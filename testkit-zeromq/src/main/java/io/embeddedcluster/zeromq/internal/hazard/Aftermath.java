@@ -18,9 +18,13 @@ record Aftermath(String hazard, EdgeRequest request, ConnectionView hit, List<Co
     /** {@return the aftermath; empty if the sockets of the connection have not named their types} */
     static Optional<Aftermath> of(String hazard, EdgeRequest request, List<ConnectionView> all) {
         return all.stream()
-                .filter(each -> each.peer().equals(request.peer())
-                        && !each.connectingType().isEmpty())
+                .filter(each -> each.peer().equals(request.peer()))
                 .findFirst()
+                // A socket can give up a slow handshake before it has named its type.
+                .or(() -> all.stream()
+                        .filter(each -> hazard.equals(SocketHazards.SLOW_HANDSHAKE))
+                        .findFirst())
+                .filter(hit -> !hit.connectingType().isEmpty())
                 .map(hit -> new Aftermath(
                         hazard,
                         request,

@@ -10,6 +10,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.Scene;
 import io.embeddedcluster.zeromq.internal.wire.LinkNode;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,8 @@ record SocketHazards(ClusterFaults faults) {
         String reset = "{node} reset the connection";
         String stalled = "the receiver read nothing for three seconds";
         return List.of(
-                slow(Hazard.before(SLOW_HANDSHAKE, 1, "the connection needed three seconds to open", HANDSHAKE)),
+                slow(Hazard.before(SLOW_HANDSHAKE, 1, "new connections needed three seconds to open", HANDSHAKE))
+                        .does(this::keepNewConnectionsWaiting),
                 slow(Hazard.before(STALL_READER, 2, stalled, ANY_MESSAGE)).onlyAt(isFrom(DROPPING_TYPES)),
                 slow(Hazard.before(STALL_READER, 6, stalled, ANY_MESSAGE)),
                 lost(Hazard.before("lose-request", 2, reset, SEND)),
@@ -88,6 +90,14 @@ record SocketHazards(ClusterFaults faults) {
                                 ANY_MESSAGE),
                         OUTAGE,
                         node -> faults.outage()));
+    }
+
+    /** A socket with a short limit for its handshake tries again, and must not get through earlier. */
+    private void keepNewConnectionsWaiting(Scene scene) {
+        Fault refusal = faults.clients().refusedBy(scene.node());
+        try (refusal) {
+            scene.sleep(SLOW);
+        }
     }
 
     private static Hazard slow(Hazard hazard) {
