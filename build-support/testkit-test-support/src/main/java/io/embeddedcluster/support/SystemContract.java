@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
@@ -33,6 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -75,6 +77,16 @@ public abstract class SystemContract<C extends RunningCluster> {
     /** {@return the requests with which the client appends values at a node} */
     protected abstract RequestFaults<?> appends(C cluster, ClusterNode node);
 
+    /** {@return a fault that delivers the next of the {@link #appends} twice} */
+    protected Fault doubleOneAppend(C cluster, ClusterNode node) {
+        return appends(cluster, node).once().deliverTwice();
+    }
+
+    /** {@return whether the nodes are servers, which can die} Otherwise they only connect the clients. */
+    protected boolean hasServers() {
+        return true;
+    }
+
     @Test
     final void eachKindOfAScheduleActsOrIsRefusedAndEachEventCanBeAwaited() {
         try (C cluster = start();
@@ -106,13 +118,13 @@ public abstract class SystemContract<C extends RunningCluster> {
                 (cluster, node) -> cluster.faults().clients().to(node).latency(SHORT),
                 (cluster, node) -> cluster.faults().clients().to(node).cut(),
                 (cluster, node) -> cluster.faults().clients().from(node).blackHole(),
+                this::doubleOneAppend,
                 (cluster, node) -> cluster.faults().disk(node).once().crashAtWrite()));
         Stream.<Function<RequestFaults<?>, Fault>>of(
                         RequestFaults::record,
                         RequestFaults::dropRequest,
                         requests -> requests.delayRequest(SHORT),
                         RequestFaults::hold,
-                        RequestFaults::deliverTwice,
                         RequestFaults::reset,
                         RequestFaults::dropResponse,
                         requests -> requests.delayResponse(SHORT),
@@ -144,10 +156,46 @@ public abstract class SystemContract<C extends RunningCluster> {
         }
     }
 
+    /** Some clients connect anew for each value, so an idle connection is open too. */
+    @Test
+    @Tag("comparison")
+    final void clientWorksAgainAfterTheNetworkHasForgottenItsConnection() throws IOException {
+        List<BiFunction<Clients, ClusterNode, Fault>> faults = List.of(
+                (clients, node) -> clients.to(node).silence(),
+                (clients, node) -> clients.to(node).resetSender(),
+                (clients, node) -> clients.from(node).resetSender());
+        try (C cluster = start();
+                Client client = connect(cluster)) {
+            cluster.await().until("the cluster confirms a value", () -> client.append("first"));
+            for (BiFunction<Clients, ClusterNode, Fault> inject : faults) {
+                ClusterNode node = receiver(cluster);
+                Socket idle = socketTo(node);
+                try (idle) {
+                    cluster.await().until("fault " + faults.indexOf(inject) + " has fired", () -> {
+                        try (Fault fault = inject.apply(cluster.faults().clients(), node)) {
+                            client.append("under " + fault.description());
+                            return fault.timesFired() > 0;
+                        }
+                    });
+                }
+                cluster.await().until("the cluster confirms a value again", () -> client.append("between faults"));
+            }
+            assertThat(cluster.check().isValid()).isTrue();
+        }
+    }
+
     @Test
     final void anEventEndsAFault() {
         try (C cluster = start()) {
             ClusterNode node = receiver(cluster);
+            if (!hasServers()) {
+                assertThatThrownBy(node::kill).isInstanceOf(UnsupportedOperationException.class);
+                Fault lag = cluster.faults().lag(node, SHORT).until(Event.ofKind("connection-ready"));
+                try (Client client = connect(cluster)) {
+                    work(cluster, client, "the fault has ended", () -> !lag.isActive());
+                }
+                return;
+            }
             Fault lag = cluster.faults().lag(node, SHORT).until(Event.ofKind("kill"));
 
             node.kill();
@@ -214,11 +262,14 @@ public abstract class SystemContract<C extends RunningCluster> {
                 cluster.await().until("the cluster confirms a value", () -> client.append("first"));
             }
             Census.Moment append = census.sharedWith(census).stream()
-                    .filter(moment -> moment.role() != RequestRole.READS)
+                    .filter(moment ->
+                            moment.role() != RequestRole.READS && (hasServers() || moment.role() == RequestRole.SENDS))
                     .findFirst()
                     .orElseThrow();
 
-            assertThat(append.hazards()).map(Hazard::name).contains("lose-answer", "lose-request", "restart-server");
+            assertThat(append.hazards())
+                    .map(Hazard::name)
+                    .contains("lose-answer", "lose-request", hasServers() ? "restart-server" : "outage");
             for (Hazard hazard : append.hazards()) {
                 try (Fault fault = world.faults().at(append.name()).inject(hazard.name())) {
                     cluster.await().until(hazard.name() + " has fired", () -> {
@@ -254,9 +305,13 @@ public abstract class SystemContract<C extends RunningCluster> {
                 .isInstanceOf(ClusterStateException.class);
     }
 
-    private static boolean isListenedOn(ClusterNode node) {
+    private static Socket socketTo(ClusterNode node) throws IOException {
         String[] address = node.address().split(":", 2);
-        try (Socket socket = new Socket(address[0], Integer.parseInt(address[1]))) {
+        return new Socket(address[0], Integer.parseInt(address[1]));
+    }
+
+    private static boolean isListenedOn(ClusterNode node) {
+        try (Socket socket = socketTo(node)) {
             return socket.isConnected();
         } catch (IOException refused) {
             return false;
