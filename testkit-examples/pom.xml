@@ -83,6 +83,17 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-zeromq</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.zeromq</groupId>
+      <artifactId>jeromq</artifactId>
+      <version>${jeromq.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
       <version>${spring.boot.version}</version>
