@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.fault.ApplicationFault;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
@@ -210,6 +211,30 @@ class ZeroMqExplorationTest {
     }
 
     @Test
+    void scheduleSilencesAnEncryptedConnectionToo() {
+        ZMQ.Curve.KeyPair keys = ZMQ.Curve.generateKeyPair();
+        try (ZeroMqLink link = ZeroMq.start("secret", "", 0, 1);
+                ZContext context = new ZContext()) {
+            ZMQ.Socket server = open(context, SocketType.PULL);
+            server.setCurveServer(true);
+            server.setCurveSecretKey(keys.secretKey.getBytes(ZMQ.CHARSET));
+            server.bind(link.boundEndpoint());
+            ZMQ.Socket client = open(context, SocketType.PUSH);
+            client.setCurveServerKey(keys.publicKey.getBytes(ZMQ.CHARSET));
+            client.setCurvePublicKey(keys.publicKey.getBytes(ZMQ.CHARSET));
+            client.setCurveSecretKey(keys.secretKey.getBytes(ZMQ.CHARSET));
+            client.connect(link.endpoint());
+
+            try (Fault storm = link.faults()
+                    .schedule(1)
+                    .withApplicationFaults(ApplicationFault.SILENCE_CONNECTIONS)
+                    .start()) {
+                link.await().until("the connection is silent", () -> storm.timesFired() > 0);
+            }
+        }
+    }
+
+    @Test
     void lostRequestOfTheTestItselfIsNoFind() {
         Outcome outcome = Outcome.of(OwnRequestTestCase.class);
 
@@ -235,20 +260,20 @@ class ZeroMqExplorationTest {
     }
 
     @Test
-    void instanceThatBindsCanStartAgainAndGetsNoSibling() {
+    void instanceThatBindsMeetsTheFaultsOfItsLinkAndCanStartAgain() {
         Outcome outcome = Outcome.of(BindingInstanceTestCase.class);
 
         assertThat(outcome.failures()).isEmpty();
         assertThat(outcome.results().testEvents().aborted().count()).isZero();
         assertThat(outcome.table())
-                .contains("kill-instance-before", "restart-instance")
+                .contains("kill-instance-before", "restart-instance", "SEND of link zeromq")
                 .doesNotContain("add-instance");
     }
 
     @EmbeddedZeroMq
     static class BindingInstanceTestCase {
 
-        @ExploreTest(except = "pause")
+        @ExploreTest(except = {"pause", "HANDSHAKE", "MESSAGE", "stall", "silence", "reset", "outage"})
         void test(World world, ZeroMqLink link) {
             Effects<String> served = world.effects("served");
             world.application(

@@ -255,7 +255,7 @@ public final class Census implements Moments.Listener, AutoCloseable {
         Set<String> verifiers = hasInstances ? Set.of() : verifiers();
         Map<String, Moment> shared = new LinkedHashMap<>();
         wide.forEach((name, tally) -> {
-            if (tally.first.instance().isPresent() == hasInstances
+            if ((tally.first.instance().isPresent() == hasInstances || mayReachInstance(tally.first))
                     && !verifiers.contains(tally.first.request().clientId())) {
                 List<String> exact = bySubject.keySet().stream()
                         .filter(each -> Objects.requireNonNull(bySubject.get(each))
@@ -280,6 +280,11 @@ public final class Census implements Moments.Listener, AutoCloseable {
             }
         });
         return List.copyOf(shared.values());
+    }
+
+    /** Without servers, the other end of a client can be an instance that listens. */
+    private static boolean mayReachInstance(Occurrence occurrence) {
+        return !occurrence.isEffect() && !occurrence.member().production().hasServers();
     }
 
     private static boolean areShared(List<String> names, Map<String, Tally> others) {
