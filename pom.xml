@@ -60,6 +60,7 @@
     <jedis.version>7.5.3</jedis.version>
     <amqp.client.version>5.38.0</amqp.client.version>
     <qpid.jms.version>2.7.0</qpid.jms.version>
+    <rocketmq.client.version>5.5.0</rocketmq.client.version>
     <jeromq.version>0.6.0</jeromq.version>
     <!-- The brokers that testkit-jms brings, and the clients of our own tests. -->
     <artemis.version>2.57.0</artemis.version>
@@ -170,6 +171,11 @@
       <dependency>
         <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-jms-classic</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-rocketmq</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -698,6 +704,7 @@
         <module>testkit-jms-artemis</module>
         <module>testkit-jms-classic</module>
         <module>testkit-jms</module>
+        <module>testkit-rocketmq</module>
         <module>testkit-zeromq</module>
         <module>testkit-all</module>
       </modules>

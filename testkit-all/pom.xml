@@ -38,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-rocketmq</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-zeromq</artifactId>
     </dependency>
     <!-- What these modules leave to the user. -->

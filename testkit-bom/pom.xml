@@ -66,6 +66,11 @@
       </dependency>
       <dependency>
         <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-rocketmq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-zeromq</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.embeddedcluster</groupId>
+    <artifactId>testkit-system</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../build-support/testkit-system/pom.xml</relativePath>
+  </parent>
+  <artifactId>testkit-rocketmq</artifactId>
+  <name>testkit-rocketmq</name>
+  <description>RocketMQ name servers and brokers in the JVM of a test.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <module.name>io.embeddedcluster.rocketmq</module.name>
+  </properties>
+
+  <dependencies>
+    <!-- The user's own client, in the user's version. -->
+    <dependency>
+      <groupId>org.apache.rocketmq</groupId>
+      <artifactId>rocketmq-client</artifactId>
+      <version>${rocketmq.client.version}</version>
+      <optional>true</optional>
+    </dependency>
+  </dependencies>
+</project>
