@@ -57,7 +57,8 @@ class ForeignClientsTest {
         pull.assertReceives(large, "sock  blue", "sock  blue", "coat", "scarf green");
         assertThat(faults).allMatch(fault -> fault.timesFired() == 1);
         assertThat(link.check().summary())
-                .matches(".*4 passed, 1 lost \\(.*hat.*\\), 1 doubled \\(.*sock.*\\), 1 reordered \\(.*scarf.*\\)");
+                .isEqualTo(
+                        "messages at feed: 4 passed, 1 lost (\"hat|red\"), 1 doubled (\"sock||blue\"), 1 reordered (\"scarf|green\")");
     }
 
     /** A subscription is a command here. Each new connection repeats it. */

@@ -66,9 +66,7 @@ class ZeroMqProgramTest {
     void commandsSilenceAConnectionAndResetOneEnd() throws Exception {
         ZMQ.Socket publisher = socket(SocketType.XPUB);
         publisher.bind(program.announced("zeromq.orders.bind"));
-        ZMQ.Socket subscriber = connect(SocketType.SUB);
-        subscriber.subscribe("");
-        assertThat(publisher.recvStr()).isEqualTo("\1");
+        ZMQ.Socket subscriber = subscribeAt(publisher);
         subscriber.setReceiveTimeOut(PATIENCE_MILLIS);
 
         order("silence client<->orders");
@@ -86,8 +84,7 @@ class ZeroMqProgramTest {
     void cutMessageEndsTheConnection() throws Exception {
         ZMQ.Socket publisher = socket(SocketType.XPUB);
         publisher.bind(program.announced("zeromq.orders.bind"));
-        connect(SocketType.SUB).subscribe("");
-        assertThat(publisher.recvStr()).isEqualTo("\1");
+        subscribeAt(publisher);
 
         order("cut-message orders->client once");
         publisher.send("coat");
@@ -111,6 +108,19 @@ class ZeroMqProgramTest {
         for (String command : commands) {
             assertThat(program.ask(command)).startsWith("ok ");
         }
+    }
+
+    /** If its first handshake fails, a subscriber subscribes again only while its thread polls it. */
+    private ZMQ.Socket subscribeAt(ZMQ.Socket publisher) {
+        ZMQ.Socket subscriber = connect(SocketType.SUB);
+        subscriber.subscribe("");
+        try (ZMQ.Poller both = context.createPoller(2)) {
+            both.register(publisher, ZMQ.Poller.POLLIN);
+            both.register(subscriber, ZMQ.Poller.POLLIN);
+            assertThat(both.poll(LIMIT_MILLIS)).isOne();
+        }
+        assertThat(publisher.recvStr()).isEqualTo("\1");
+        return subscriber;
     }
 
     private ZMQ.Socket connect(SocketType type) {
