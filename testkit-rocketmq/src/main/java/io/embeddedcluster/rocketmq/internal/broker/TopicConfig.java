@@ -1,0 +1,54 @@
+package io.embeddedcluster.rocketmq.internal.broker;
+
+import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A topic within one group of brokers.
+ *
+ * @param perm the sum of {@link #READ}, {@link #WRITE} and {@link #INHERIT}, as far as they apply
+ */
+public record TopicConfig(String name, int readQueueCount, int writeQueueCount, int perm) {
+
+    /** Consumers may read the topic. */
+    public static final int READ = 4;
+
+    /** Routes offer the topic to producers. */
+    public static final int WRITE = 2;
+
+    /** A send may create a topic like this one. */
+    public static final int INHERIT = 1;
+
+    private static final Pattern NAME = Pattern.compile("[%|a-zA-Z0-9_-]+");
+
+    /** {@return a topic that clients may read and write} */
+    public static TopicConfig of(String name, int queueCount) {
+        return new TopicConfig(name, queueCount, queueCount, READ | WRITE);
+    }
+
+    /** {@return RocketMQ's complaint about the name of a topic, if it has one} */
+    public static Optional<String> complaintAbout(String name) {
+        if (name.isBlank()) {
+            return Optional.of("The specified topic is blank.");
+        }
+        if (!NAME.matcher(name).matches()) {
+            return Optional.of(
+                    "The specified topic: " + name + ", contains illegal characters, allowing only ^" + NAME + "$");
+        }
+        if (name.startsWith(SystemTopics.RETRY_PREFIX) || name.startsWith(SystemTopics.DEAD_LETTER_PREFIX)) {
+            return name.length() <= 255
+                    ? Optional.empty()
+                    : Optional.of("The specified topic is DLQ or Retry topic: " + name
+                            + ", and it's longer than topic max length: 255");
+        }
+        return name.length() <= 127
+                ? Optional.empty()
+                : Optional.of("The specified topic: " + name + ", is longer than topic max length: 127");
+    }
+
+    /** {@return whether the topic has this permission} */
+    public boolean permits(int permission) {
+        return (perm & permission) != 0;
+    }
+}

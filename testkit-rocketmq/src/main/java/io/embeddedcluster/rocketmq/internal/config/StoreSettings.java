@@ -1,0 +1,33 @@
+package io.embeddedcluster.rocketmq.internal.config;
+
+import io.embeddedcluster.internal.config.ConfigDefinitions;
+import io.embeddedcluster.internal.config.ConfigRule;
+import io.embeddedcluster.internal.config.ConfigType;
+
+/** The settings of topics, the log, delays and transactions. Times are in milliseconds, unless the name has a unit. */
+final class StoreSettings {
+
+    /** Levels 1 and 2 are RocketMQ's. Retries use the levels from 3 on, which take from 10 s to 2 h in RocketMQ. */
+    private static final String DELAY_LEVELS = "1s 5s" + " 100ms".repeat(16);
+
+    private StoreSettings() {}
+
+    static void addTo(ConfigDefinitions all) {
+        ConfigRule positive = ConfigRule.atLeast(1);
+        all.add("autoCreateTopicEnable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
+        all.add("defaultTopicQueueNums", ConfigType.INT, "8", ConfigRule.between(1, 1024));
+        all.add("maxMessageSize", ConfigType.INT, "4194304", ConfigRule.between(1, 15 << 20));
+        all.add("flushDiskType", ConfigType.STRING, "ASYNC_FLUSH", ConfigRule.oneOf("ASYNC_FLUSH", "SYNC_FLUSH"));
+        all.add("flushIntervalCommitLog", ConfigType.INT, "500", positive);
+        all.add("syncFlushTimeout", ConfigType.INT, "5000", positive);
+        all.add("messageDelayLevel", ConfigType.STRING, DELAY_LEVELS, new DelayLevels());
+        all.add("flushDelayOffsetInterval", ConfigType.INT, "1000", positive);
+        all.add("timerMaxDelaySec", ConfigType.INT, "259200", positive);
+        all.add("timerPrecisionMs", ConfigType.INT, "100", ConfigRule.between(1, 1000));
+        all.add("rejectTransactionMessage", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
+        all.add("transactionTimeOut", ConfigType.INT, "1000", positive);
+        all.add("transactionCheckInterval", ConfigType.INT, "1000", positive);
+        all.add("transactionCheckMax", ConfigType.INT, "15", positive);
+        all.add("transactionOpBatchInterval", ConfigType.INT, "300", positive);
+    }
+}

@@ -1,0 +1,259 @@
+package io.embeddedcluster.rocketmq.internal.store;
+
+import io.embeddedcluster.internal.host.DiskException;
+import io.embeddedcluster.internal.host.DiskFile;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.NodeCrash;
+import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The log of one broker, which has the messages of all topics, and the queues that point into it. The queues are only in memory: each
+ * start builds them from the log. The store deletes no old messages, so each queue begins at offset 0.
+ *
+ * <p>A write that the disk refuses changes nothing. If the disk cannot be read, the node ends.
+ */
+public final class MessageStore {
+
+    /** The name of the log on the disk. */
+    public static final String FILE = "commitlog";
+
+    private static final Offsets EMPTY = new Offsets();
+
+    private final Host host;
+    private final NodeSetup setup;
+    private final DiskFile file;
+    private final Flusher flusher;
+    private final Offsets starts = new Offsets();
+    private final Map<QueueName, Offsets> queues = new HashMap<>();
+    private final List<Runnable> appendListeners = new ArrayList<>();
+    private long endOffset;
+
+    /** Makes a store that has not read its disk yet. */
+    public MessageStore(Host host, NodeSetup setup) {
+        this.host = host;
+        this.setup = setup;
+        this.file = host.disk().open(FILE);
+        this.flusher = new Flusher(host, file, setup.config().duration("flushIntervalCommitLog"));
+    }
+
+    /** Reads the log of earlier runs. As in RocketMQ, the log ends before the first record that is torn or damaged. */
+    public void recover() {
+        long length = file.length();
+        while (length - endOffset >= StoredMessage.LEAST_BYTES) {
+            int sizeBytes = bytes(endOffset, Integer.BYTES).getInt();
+            if (sizeBytes < 0 || sizeBytes > length - endOffset || !index(bytes(endOffset, sizeBytes))) {
+                break;
+            }
+        }
+        if (endOffset < length) {
+            cutFile("damaged");
+        }
+        flusher.flushLater();
+    }
+
+    /** Adds the record to its queue, if it is intact and is the next one of the log and of the queue. */
+    private boolean index(ByteBuffer record) {
+        StoredMessage stored = StoredMessage.decode(record);
+        if (stored == null
+                || stored.logOffset() != endOffset
+                || stored.queueOffset() != maxOffset(QueueName.of(stored.message()))) {
+            return false;
+        }
+        index(stored.message(), record.remaining());
+        return true;
+    }
+
+    private void index(Message message, int sizeBytes) {
+        queues.computeIfAbsent(QueueName.of(message), name -> new Offsets()).add(endOffset);
+        starts.add(endOffset);
+        endOffset += sizeBytes;
+    }
+
+    /**
+     * Appends messages of one queue, all or none.
+     *
+     * @param storeHost the address of this broker
+     * @throws DiskException if the disk refuses the write
+     * @throws IllegalArgumentException if the properties of a message are too long
+     */
+    public List<StoredMessage> append(List<Message> messages, long storeHost) {
+        List<StoredMessage> stored = new ArrayList<>(messages.size());
+        ByteBuffer[] records = new ByteBuffer[messages.size()];
+        long queueOffset = maxOffset(QueueName.of(messages.get(0)));
+        long logOffset = endOffset;
+        for (int i = 0; i < records.length; i++) {
+            stored.add(new StoredMessage(
+                    messages.get(i), queueOffset + i, logOffset, host.clock().wallMillis(), storeHost));
+            records[i] = stored.get(i).encode();
+            logOffset += records[i].remaining();
+        }
+        file.append(records);
+        for (int i = 0; i < records.length; i++) {
+            index(messages.get(i), records[i].remaining());
+        }
+        appended();
+        return stored;
+    }
+
+    /**
+     * Appends whole records that another replica has at {@link #endOffset}.
+     *
+     * @return false if the disk refuses the write or a record is damaged; then nothing has changed
+     */
+    public boolean appendCopied(ByteBuffer records) {
+        long before = endOffset;
+        try {
+            if (indexAll(records.slice())) {
+                file.append(records);
+                appended();
+                return true;
+            }
+        } catch (DiskException refused) {
+            host.journal().record("disk-refused", "reason=" + refused.getMessage());
+        }
+        forgetFrom(before);
+        return false;
+    }
+
+    private boolean indexAll(ByteBuffer records) {
+        while (records.remaining() >= StoredMessage.LEAST_BYTES) {
+            int sizeBytes = records.getInt(records.position());
+            if (sizeBytes < 0
+                    || sizeBytes > records.remaining()
+                    || !index(records.slice(records.position(), sizeBytes))) {
+                return false;
+            }
+            records.position(records.position() + sizeBytes);
+        }
+        return !records.hasRemaining();
+    }
+
+    private void appended() {
+        flusher.flushLater();
+        appendListeners.forEach(Runnable::run);
+    }
+
+    /** Runs the listener after each append. */
+    public void onAppend(Runnable listener) {
+        appendListeners.add(listener);
+    }
+
+    /** Syncs all that is written so far. The callback learns whether the disk has done it. */
+    public void flush(Consumer<Boolean> done) {
+        flusher.flush(done);
+    }
+
+    /** Removes each record that reaches beyond this log offset. */
+    public void truncate(long offset) {
+        if (offset < endOffset) {
+            forgetFrom(starts.get(starts.countBelow(offset + 1) - 1));
+            cutFile("diverged");
+            flusher.flush(isDurable -> {});
+        }
+    }
+
+    private void forgetFrom(long offset) {
+        starts.removeFrom(offset);
+        queues.values().forEach(queue -> queue.removeFrom(offset));
+        endOffset = offset;
+    }
+
+    private void cutFile(String reason) {
+        host.journal().record("log-truncated", "from=" + file.length() + " to=" + endOffset + " reason=" + reason);
+        try {
+            file.truncate(endOffset);
+        } catch (DiskException failure) {
+            throw crash(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** {@return the size of the log in bytes, which is the log offset of the next message} */
+    public long endOffset() {
+        return endOffset;
+    }
+
+    /** {@return whole records from the start of a record on} If the log has a record there, the result has it, however large it is. */
+    public ByteBuffer read(long offset, int mostBytes) {
+        long limit = offset + mostBytes;
+        long end =
+                limit >= endOffset ? endOffset : Math.max(starts.get(starts.countBelow(limit + 1) - 1), endOf(offset));
+        return bytes(offset, (int) (end - offset));
+    }
+
+    private long endOf(long logOffset) {
+        int next = starts.countBelow(logOffset + 1);
+        return next < starts.count() ? starts.get(next) : endOffset;
+    }
+
+    /** {@return the message that begins at this log offset, or null} */
+    public @Nullable StoredMessage find(long logOffset) {
+        int index = starts.countBelow(logOffset);
+        return index < starts.count() && starts.get(index) == logOffset ? at(logOffset) : null;
+    }
+
+    /** {@return all messages of the log} */
+    public List<StoredMessage> messages() {
+        return IntStream.range(0, starts.count())
+                .mapToObj(index -> at(starts.get(index)))
+                .toList();
+    }
+
+    /** {@return the messages of a topic, in the order of the log} */
+    public List<StoredMessage> messages(String topic) {
+        return queues.entrySet().stream()
+                .filter(queue -> queue.getKey().topic().equals(topic))
+                .map(Map.Entry::getValue)
+                .flatMapToLong(queue -> IntStream.range(0, queue.count()).mapToLong(queue::get))
+                .sorted()
+                .mapToObj(this::at)
+                .toList();
+    }
+
+    /** {@return a message of a queue, at an offset below {@link #maxOffset}} */
+    public StoredMessage message(QueueName queue, long queueOffset) {
+        return at(offsets(queue).get((int) queueOffset));
+    }
+
+    /** {@return the queue offset of the next message of the queue} */
+    public long maxOffset(QueueName queue) {
+        return offsets(queue).count();
+    }
+
+    /** {@return how many messages of the queue begin before this log offset} */
+    public long countBelow(QueueName queue, long logOffset) {
+        return offsets(queue).countBelow(logOffset);
+    }
+
+    private Offsets offsets(QueueName queue) {
+        return queues.getOrDefault(queue, EMPTY);
+    }
+
+    private StoredMessage at(long logOffset) {
+        StoredMessage stored = StoredMessage.decode(read(logOffset, 0));
+        if (stored == null) {
+            throw crash("the record at offset " + logOffset + " of " + FILE + " is damaged");
+        }
+        return stored;
+    }
+
+    private ByteBuffer bytes(long offset, int sizeBytes) {
+        try {
+            return file.read(offset, sizeBytes).slice();
+        } catch (DiskException failure) {
+            throw crash(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private NodeCrash crash(String reason) {
+        host.journal().record("node-disk-failed", "reason=" + reason);
+        return setup.crash().apply(reason);
+    }
+}
