@@ -213,7 +213,7 @@ class ExploreTestTest {
         EngineExecutionResults hasty = run(HastyTestCase.class);
 
         assertThat(failures(direct)).isEmpty();
-        assertThat(summary(direct)).contains("the error reached the test's own call: lose-answer [1]");
+        assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
         assertThat(failures(asValue)).isEmpty();
         assertThat(summary(asValue)).containsPattern("(own call|had finished): lose-answer \\[1]");
         assertThat(failures(hasty)).isEmpty();
@@ -263,7 +263,7 @@ class ExploreTestTest {
         EngineExecutionResults results = run(SetupTestCase.class);
 
         assertThat(failures(results)).isEmpty();
-        assertThat(summary(results)).contains("the error reached the test's own call: lose-master [1]");
+        assertThat(summary(results)).contains("the fault reached the test's own call: lose-master [1]");
     }
 
     @EmbeddedRedis(config = "cluster-node-timeout=500")

@@ -6,7 +6,7 @@ enum Result {
     FOUND("failed"),
     SAME_FAILURE("failed like an earlier case"),
     NOT_REPEATED("failed, but not again"),
-    REACHED_THE_TEST("the error reached the test's own call"),
+    REACHED_THE_TEST("the fault reached the test's own call"),
     JUDGED_EARLY("the test judged before the application had finished"),
     UNKNOWN("no result"),
     NOT_REACHED("not reached"),

@@ -151,7 +151,7 @@ class ExploreCommandTest {
         Result result = explore("INCR count", "gives-up", "--parallel", "3");
 
         assertThat(result.status()).isZero();
-        assertThat(result.output()).contains("  3 the error reached the test's own call\n");
+        assertThat(result.output()).contains("  3 the fault reached the test's own call\n");
     }
 
     @Test
