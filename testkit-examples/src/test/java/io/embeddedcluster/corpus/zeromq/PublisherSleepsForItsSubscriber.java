@@ -43,7 +43,7 @@ class PublisherSleepsForItsSubscriber extends Entry {
             socket.bind(endpoint);
             return new Worker(
                     () -> {
-                        work(isWrong && !hasPublished ? 1_500 : 10);
+                        work(isWrong && !hasPublished ? 2_500 : 10);
                         if (isWrong ? !hasPublished : Sockets.hasNewSubscriber(socket)) {
                             ORDERS.forEach(socket::send);
                             hasPublished = true;
