@@ -1,6 +1,4 @@
-/**
- * The remoting protocol of RocketMQ: frames, their codes, and messages. Threading: values, and readers that one connection owns.
- */
+/** The remoting protocol of RocketMQ. {@link FrameReader} reads a {@link Frame}, and a frame writes itself. Threading: one thread for each reader; all other types are immutable. */
 @NullMarked
 package io.embeddedcluster.rocketmq.internal.wire;
 

@@ -1,0 +1,138 @@
+package io.embeddedcluster.rocketmq.internal.wire;
+
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A request or a response. The accessors of fields throw {@link RequestException} if a field is missing or malformed.
+ *
+ * @param code the number of a {@link RequestCode} or {@link ResponseCode}
+ * @param opaque joins a response to its request
+ * @param isBinary whether the header is binary, and not JSON
+ * @param remark explains a result, or is empty
+ * @param fields must not be modified
+ */
+public record Frame(
+        int code, int opaque, int flags, boolean isBinary, String remark, Map<String, String> fields, ByteBuffer body) {
+
+    private static final int RESPONSE = 1;
+    private static final int ONE_WAY = 2;
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+    /** {@return a response without fields} */
+    public static Frame response(ResponseCode code) {
+        return new Frame(code.number(), 0, RESPONSE, false, "", Map.of(), EMPTY);
+    }
+
+    /** {@return the response {@code SUCCESS} without fields} */
+    public static Frame success() {
+        return response(ResponseCode.SUCCESS);
+    }
+
+    /** {@return a request without fields that gets no response} */
+    public static Frame oneWay(RequestCode code) {
+        return new Frame(code.number(), 0, ONE_WAY, false, "", Map.of(), EMPTY);
+    }
+
+    /** {@return this frame with one more field} */
+    public Frame with(String name, Object value) {
+        Map<String, String> more = new LinkedHashMap<>(fields);
+        more.put(name, value.toString());
+        return new Frame(code, opaque, flags, isBinary, remark, more, body);
+    }
+
+    /** {@return this frame with another remark} */
+    public Frame withRemark(String text) {
+        return new Frame(code, opaque, flags, isBinary, text, fields, body);
+    }
+
+    /** {@return this frame with another body} */
+    public Frame withBody(ByteBuffer bytes) {
+        return new Frame(code, opaque, flags, isBinary, remark, fields, bytes);
+    }
+
+    /** {@return this frame with a body in JSON} The value consists of records, maps, lists, strings and numbers. */
+    public Frame withJson(Object value) {
+        return withBody(Json.write(value));
+    }
+
+    /** {@return this frame as the response to a request} */
+    public Frame answering(Frame request) {
+        return new Frame(code, request.opaque, RESPONSE, request.isBinary, remark, fields, body);
+    }
+
+    /** {@return a view of the body, with a position of its own} */
+    @Override
+    public ByteBuffer body() {
+        return body.slice();
+    }
+
+    /** {@return whether this frame answers a request} */
+    public boolean isResponse() {
+        return (flags & RESPONSE) != 0;
+    }
+
+    /** {@return whether the sender of this request expects no response} */
+    public boolean isOneWay() {
+        return (flags & ONE_WAY) != 0;
+    }
+
+    /** {@return a field that the request must have} */
+    public String field(String name) {
+        String value = fields.get(name);
+        if (value == null) {
+            throw new RequestException(ResponseCode.SYSTEM_ERROR, "the custom field <" + name + "> is null");
+        }
+        return value;
+    }
+
+    /** {@return a field, or the default if the frame does not have it} */
+    public String field(String name, String otherwise) {
+        return fields.getOrDefault(name, otherwise);
+    }
+
+    /** {@return a number that the request must have} */
+    public long longField(String name) {
+        try {
+            return Long.parseLong(field(name));
+        } catch (NumberFormatException malformed) {
+            throw noNumber(name);
+        }
+    }
+
+    /** {@return a number, or the default if the frame does not have it} */
+    public long longField(String name, long otherwise) {
+        return fields.containsKey(name) ? longField(name) : otherwise;
+    }
+
+    /** {@return a number that the request must have} */
+    public int intField(String name) {
+        long value = longField(name);
+        if (value != (int) value) {
+            throw noNumber(name);
+        }
+        return (int) value;
+    }
+
+    /** {@return a number, or the default if the frame does not have it} */
+    public int intField(String name, int otherwise) {
+        return fields.containsKey(name) ? intField(name) : otherwise;
+    }
+
+    private RequestException noNumber(String name) {
+        return new RequestException(
+                ResponseCode.SYSTEM_ERROR, "the custom field <" + name + "> is no valid number: " + field(name));
+    }
+
+    /** {@return the bytes of this frame, in pieces} */
+    public ByteBuffer[] encode() {
+        byte[] header = isBinary ? BinaryHeader.write(this) : JsonHeader.write(this);
+        ByteBuffer start = ByteBuffer.allocate(2 * Integer.BYTES + header.length)
+                .putInt(Integer.BYTES + header.length + body.remaining())
+                .putInt((isBinary ? 1 << 24 : 0) | header.length)
+                .put(header)
+                .flip();
+        return body.hasRemaining() ? new ByteBuffer[] {start, body()} : new ByteBuffer[] {start};
+    }
+}

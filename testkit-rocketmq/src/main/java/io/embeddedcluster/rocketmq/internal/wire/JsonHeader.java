@@ -1,0 +1,83 @@
+package io.embeddedcluster.rocketmq.internal.wire;
+
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import com.google.gson.stream.JsonWriter;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The header of a frame in JSON, which clients use by default. */
+final class JsonHeader {
+
+    /** The number by which RocketMQ 5.5.0 names its version. */
+    static final int VERSION = 513;
+
+    private JsonHeader() {}
+
+    static Frame read(ByteBuffer header, ByteBuffer body) throws IOException {
+        int code = 0;
+        int opaque = 0;
+        int flags = 0;
+        String remark = "";
+        Map<String, String> fields = new LinkedHashMap<>();
+        JsonReader json = new JsonReader(new StringReader(Json.text(header)));
+        json.beginObject();
+        while (json.hasNext()) {
+            String name = json.nextName();
+            switch (json.peek() == JsonToken.NULL ? "" : name) {
+                case "code" -> code = json.nextInt();
+                case "opaque" -> opaque = json.nextInt();
+                case "flag" -> flags = json.nextInt();
+                case "remark" -> remark = json.nextString();
+                case "extFields" -> readFields(json, fields);
+                default -> json.skipValue();
+            }
+        }
+        json.endObject();
+        return new Frame(code, opaque, flags, false, remark, fields, body);
+    }
+
+    /** The clients of some languages write numbers and booleans without quotes. */
+    private static void readFields(JsonReader json, Map<String, String> fields) throws IOException {
+        json.beginObject();
+        while (json.hasNext()) {
+            String name = json.nextName();
+            switch (json.peek()) {
+                case NULL -> json.skipValue();
+                case BOOLEAN -> fields.put(name, String.valueOf(json.nextBoolean()));
+                default -> fields.put(name, json.nextString());
+            }
+        }
+        json.endObject();
+    }
+
+    static byte[] write(Frame frame) {
+        StringWriter text = new StringWriter(256);
+        try (JsonWriter json = new JsonWriter(text)) {
+            json.beginObject().name("code").value(frame.code());
+            if (!frame.fields().isEmpty()) {
+                json.name("extFields").beginObject();
+                for (Map.Entry<String, String> field : frame.fields().entrySet()) {
+                    json.name(field.getKey()).value(field.getValue());
+                }
+                json.endObject();
+            }
+            json.name("flag").value(frame.flags()).name("language").value("JAVA");
+            json.name("opaque").value(frame.opaque());
+            if (!frame.remark().isEmpty()) {
+                json.name("remark").value(frame.remark());
+            }
+            json.name("serializeTypeCurrentRPC").value("JSON");
+            json.name("version").value(VERSION).endObject();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return text.toString().getBytes(StandardCharsets.UTF_8);
+    }
+}
