@@ -1,11 +1,23 @@
 package io.embeddedcluster.rocketmq.internal.config;
 
 import io.embeddedcluster.internal.config.ConfigDefinitions;
+import io.embeddedcluster.internal.config.ConfigRule;
+import io.embeddedcluster.internal.config.ConfigType;
 
-/** The settings of routes and consumer groups. */
+/** The settings of routes and consumer groups. Times are in milliseconds. */
 final class GroupSettings {
 
     private GroupSettings() {}
 
-    static void addTo(ConfigDefinitions all) {}
+    static void addTo(ConfigDefinitions all) {
+        ConfigRule positive = ConfigRule.atLeast(1);
+        all.add("registerNameServerPeriod", ConfigType.INT, "1000", positive);
+        all.add("brokerNotActiveTimeoutMillis", ConfigType.INT, "10000", positive);
+        all.add("autoCreateSubscriptionGroup", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
+        all.add("flushConsumerOffsetInterval", ConfigType.INT, "1000", positive);
+        all.add("accessMessageInMemoryMaxRatio", ConfigType.INT, "40", ConfigRule.between(0, 100));
+        // These two keep RocketMQ's defaults, because the timers of the user's clients depend on them.
+        all.add("channelExpiredTimeout", ConfigType.INT, "120000", positive);
+        all.add("rocketmq.broker.rebalance.lockMaxLiveTime", ConfigType.INT, "60000", positive);
+    }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.internal.connection;
 
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.passage.Outbox;
@@ -55,15 +56,20 @@ public final class Client implements StreamHandler {
 
     /** Runs the action when the connection has ended, unless the node ends first. */
     public void whenEnded(Runnable action) {
-        whenEnded.add(action);
+        if (isOpen) {
+            whenEnded.add(action);
+        } else {
+            node.host.execute(action);
+        }
     }
 
-    /** Sends a one-way request of the broker. */
+    /** Sends a one-way request of the broker. Faults see it as a message. */
     public void ask(Frame request) {
-        outbox.sendMessage(() -> send(request), () -> EdgeRequests.of(this, request));
+        outbox.sendMessage(() -> send(request), () -> EdgeRequests.of(this, request, EdgeRequest.MESSAGE));
     }
 
-    void send(Frame frame) {
+    /** Sends a frame that no fault selects. */
+    public void send(Frame frame) {
         stream.send(frame.encode());
     }
 

@@ -6,6 +6,8 @@ import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.Json;
 import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -18,29 +20,31 @@ public final class EdgeRequests {
     /** The kind of a subject that is a consumer group. */
     public static final String GROUP = "group";
 
+    private static final Set<String> WITH_JSON =
+            Set.of(RequestCode.HEART_BEAT.kind(), RequestCode.LOCK_BATCH_MQ.kind(), RequestCode.UNLOCK_BATCH_MQ.kind());
+
     private EdgeRequests() {}
 
     static EdgeRequest of(Client client, Frame request) {
         RequestCode code = RequestCode.of(request.code());
+        return of(client, request, code == null ? "CODE_" + request.code() : code.kind());
+    }
+
+    /** The client id at the edge is the name of the sender's group, because the client's own id changes with each run. */
+    static EdgeRequest of(Client client, Frame request, String kind) {
         SortedSet<RequestSubject> subjects = new TreeSet<>();
         add(subjects, TOPIC, request.field("topic", request.field("b", request.field("originTopic", ""))));
         add(subjects, GROUP, request.field("consumerGroup", request.field("group", "")));
-        if (code == RequestCode.HEART_BEAT
-                || code == RequestCode.LOCK_BATCH_MQ
-                || code == RequestCode.UNLOCK_BATCH_MQ) {
+        if (WITH_JSON.contains(kind)) {
             addFromBody(subjects, request);
         }
-        boolean isOfMember =
-                subjects.stream().anyMatch(subject -> subject.kind().equals(GROUP));
+        Optional<String> group = subjects.stream()
+                .filter(subject -> subject.kind().equals(GROUP))
+                .map(RequestSubject::name)
+                .findFirst();
+        String sender = group.orElse(request.field("producerGroup", request.field("a", "")));
         return new EdgeRequest(
-                code == null ? "CODE_" + request.code() : code.kind(),
-                client.peer(),
-                client.id(),
-                0,
-                subjects,
-                false,
-                isOfMember ? client.id() : "",
-                false);
+                kind, client.peer(), sender, 0, subjects, false, group.isPresent() ? client.id() : "", false);
     }
 
     private static void addFromBody(SortedSet<RequestSubject> subjects, Frame request) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.rocketmq.internal.connection;
 
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.passage.Passage;
+import io.embeddedcluster.rocketmq.internal.event.ClientEvent;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
@@ -12,6 +13,7 @@ public final class Exchange {
 
     private final Client client;
     private final Frame request;
+    private final EdgeRequest atEdge;
 
     /** Whether this is the first of two deliveries of one request, whose response the client does not get. */
     private final boolean isMuted;
@@ -23,6 +25,7 @@ public final class Exchange {
     private Exchange(Client client, Frame request, boolean isMuted) {
         this.client = client;
         this.request = request;
+        this.atEdge = EdgeRequests.of(client, request);
         this.isMuted = isMuted;
     }
 
@@ -37,43 +40,31 @@ public final class Exchange {
     }
 
     void begin() {
-        client.node.observer.tell(new ExchangeEvent.Arrived(this));
-        if (hasRules()) {
-            new Step(null).admit(EdgeRequests.of(client, request));
-        } else {
-            client.node.serve(this);
-        }
+        new Step(null).admit(atEdge);
     }
 
     /** Sends the response, unless the request is one-way. Call this once. */
     public void answer(Frame response) {
-        if (isMuted) {
-            return;
-        }
-        if (hasRules() && !request.isOneWay() && client.isOpen()) {
-            EdgeRequest atEdge = EdgeRequests.of(client, request);
+        if (isAwaited()) {
             boolean isInVain = atEdge.api().equals(RequestCode.PULL_MESSAGE.kind())
                     && !response.body().hasRemaining();
             new Step(response).release(isInVain ? atEdge.inVain() : atEdge);
-        } else {
-            send(response);
         }
     }
 
-    private boolean hasRules() {
-        return client.node.host.edge().rules() != null;
+    private boolean isAwaited() {
+        return !isMuted && !request.isOneWay() && client.isOpen();
+    }
+
+    private void tellAsked() {
+        client.node.observer.tell(new ClientEvent.Asked(this, atEdge, request.fields(), request.isOneWay()));
     }
 
     private void send(Frame response) {
-        boolean isSent = !request.isOneWay() && client.isOpen();
-        end(response, isSent);
-        if (isSent) {
+        if (isAwaited()) {
+            client.node.observer.tell(new ClientEvent.Answered(this, response.code(), response.fields()));
             client.send(response.answering(request));
         }
-    }
-
-    private void end(@Nullable Frame response, boolean isSent) {
-        client.node.observer.tell(new ExchangeEvent.Ended(this, response, isSent));
     }
 
     /** The request at the edge, or its response. */
@@ -89,6 +80,7 @@ public final class Exchange {
         @Override
         protected void pass() {
             if (response == null) {
+                tellAsked();
                 client.node.serve(Exchange.this);
             } else {
                 send(response);
@@ -97,31 +89,26 @@ public final class Exchange {
 
         @Override
         protected void passTwice() {
+            tellAsked();
             client.node.serve(new Exchange(client, request, true));
-            pass();
-        }
-
-        @Override
-        protected void stop(boolean isForEver) {
-            if (isForEver) {
-                end(response, false);
-            }
+            client.node.serve(Exchange.this);
         }
 
         @Override
         protected void refuse(String error) {
+            if (response == null) {
+                tellAsked();
+            }
             send(Frame.response(ResponseCode.valueOf(error)).withRemark("a fault of the test"));
         }
 
         @Override
         protected void reset() {
-            end(response, false);
             client.reset();
         }
 
         @Override
         protected void close(String reason) {
-            end(response, false);
             client.close(reason);
         }
     }

@@ -59,6 +59,11 @@ public final class Json {
         return has(name) ? Boolean.parseBoolean(string(name)) : otherwise;
     }
 
+    /** {@return an object; an empty one if the member is missing} */
+    public Json object(String name) {
+        return new Json(has(name) ? checked(name, () -> members.get(name).getAsJsonObject()) : new JsonObject());
+    }
+
     /** {@return the objects in an array; none if the array is missing} */
     public List<Json> objects(String name) {
         return has(name)

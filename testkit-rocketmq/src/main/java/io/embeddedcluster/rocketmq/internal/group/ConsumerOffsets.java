@@ -1,0 +1,102 @@
+package io.embeddedcluster.rocketmq.internal.group;
+
+import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.broker.Copied;
+import io.embeddedcluster.rocketmq.internal.broker.MetadataFile;
+import io.embeddedcluster.rocketmq.internal.event.ClientEvent;
+import io.embeddedcluster.rocketmq.internal.store.QueueName;
+import io.embeddedcluster.rocketmq.internal.wire.Json;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The committed offsets of consumer groups. They reach the disk only from time to time, so a crash takes them back. */
+public final class ConsumerOffsets implements Copied {
+
+    private final Broker broker;
+    private final MetadataFile file;
+    private final Map<Place, Long> offsets = new LinkedHashMap<>();
+    private boolean isDirty;
+
+    ConsumerOffsets(Broker broker) {
+        this.broker = broker;
+        this.file = broker.file("consumerOffset");
+    }
+
+    void recover() {
+        file.read().ifPresent(this::load);
+        flushRegularly();
+    }
+
+    private void flushRegularly() {
+        flush();
+        broker.host()
+                .timers()
+                .scheduleLoosely(broker.config().duration("flushConsumerOffsetInterval"), this::flushRegularly);
+    }
+
+    void flush() {
+        if (isDirty) {
+            isDirty = false;
+            file.write(snapshot());
+        }
+    }
+
+    /** Stores the offset of the next message that the group needs. As in RocketMQ, any sender may store any offset. */
+    public void commit(String group, QueueName queue, long offset) {
+        if (put(new Place(group, queue), offset)) {
+            broker.tell(new ClientEvent.Committed(group, queue.topic(), queue.id(), offset));
+        }
+    }
+
+    private boolean put(Place place, long offset) {
+        boolean isNews = !Objects.equals(offsets.put(place, offset), offset);
+        isDirty |= isNews;
+        return isNews;
+    }
+
+    /** {@return the committed offset, or -1} */
+    public long find(String group, QueueName queue) {
+        return offsets.getOrDefault(new Place(group, queue), -1L);
+    }
+
+    /** {@return the topics in which the group has committed an offset} */
+    public SortedSet<String> topicsOf(String group) {
+        return offsets.keySet().stream()
+                .filter(place -> place.group().equals(group))
+                .map(place -> place.queue().topic())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public ByteBuffer snapshot() {
+        return Json.write(Map.of(
+                "offsets",
+                offsets.entrySet().stream()
+                        .map(entry -> new Saved(
+                                entry.getKey().group(),
+                                entry.getKey().queue().topic(),
+                                entry.getKey().queue().id(),
+                                entry.getValue()))
+                        .toList()));
+    }
+
+    /** The offsets of the master replace the slave's own, even if they are lower. */
+    @Override
+    public void restore(ByteBuffer snapshot) {
+        load(snapshot);
+        flush();
+    }
+
+    private void load(ByteBuffer snapshot) {
+        for (Json saved : Json.read(snapshot).objects("offsets")) {
+            put(new Place(saved.string("group"), Place.queueOf(saved)), saved.number("offset", -1));
+        }
+    }
+
+    record Saved(String group, String topic, int queueId, long offset) {}
+}

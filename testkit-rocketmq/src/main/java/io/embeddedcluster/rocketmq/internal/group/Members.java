@@ -1,0 +1,159 @@
+package io.embeddedcluster.rocketmq.internal.group;
+
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.Timers;
+import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.connection.Client;
+import io.embeddedcluster.rocketmq.internal.wire.Frame;
+import io.embeddedcluster.rocketmq.internal.wire.Json;
+import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consumers and producers that are connected to a broker, by their groups. The broker only says who is there, and the consumers divide the queues themselves.
+ */
+public final class Members {
+
+    private final Host host;
+    private final Duration expiry;
+    private final SortedMap<String, ConsumerGroup> consumers = new TreeMap<>();
+    private final SortedMap<String, Set<Client>> producers = new TreeMap<>();
+    private final Map<Client, Timers.Timer> expiries = new LinkedHashMap<>();
+    private int turn;
+
+    Members(Broker broker) {
+        this.host = broker.host();
+        this.expiry = broker.config().duration("channelExpiredTimeout");
+    }
+
+    /** {@return the consumer groups that have members} */
+    public List<String> groups() {
+        return List.copyOf(consumers.keySet());
+    }
+
+    /** {@return the client id of each connection of the group's consumers} */
+    public List<String> of(String group) {
+        return find(group).clients.stream().map(Client::id).toList();
+    }
+
+    /** {@return what the group wants from each topic, by the name of the topic} */
+    public Map<String, Subscription> subscriptions(String group) {
+        return Collections.unmodifiableMap(find(group).subscriptions);
+    }
+
+    /** {@return whether each member of the group reads all messages} */
+    public boolean isBroadcasting(String group) {
+        return find(group).isBroadcasting;
+    }
+
+    /** {@return one of the producers of the group, each in its turn; null if none is connected} */
+    public @Nullable Client nextProducer(String group) {
+        List<Client> open = producers.getOrDefault(group, Set.of()).stream()
+                .filter(Client::isOpen)
+                .toList();
+        return open.isEmpty() ? null : open.get(Math.floorMod(turn++, open.size()));
+    }
+
+    private ConsumerGroup find(String group) {
+        ConsumerGroup found = consumers.get(group);
+        return found == null ? new ConsumerGroup(group) : found;
+    }
+
+    List<Client> clients() {
+        return List.copyOf(expiries.keySet());
+    }
+
+    void heardFrom(Client client) {
+        Timers.Timer earlier =
+                expiries.put(client, host.timers().scheduleLoosely(expiry, () -> client.close("no heartbeat")));
+        if (earlier == null) {
+            client.whenEnded(() -> forget(client));
+        } else {
+            earlier.cancel();
+        }
+    }
+
+    private void forget(Client client) {
+        Objects.requireNonNull(expiries.remove(client)).cancel();
+        groups().forEach(group -> removeConsumer(group, client));
+        List.copyOf(producers.keySet()).forEach(group -> removeProducer(group, client));
+    }
+
+    void addProducer(String group, Client client) {
+        producers.computeIfAbsent(group, name -> new LinkedHashSet<>()).add(client);
+    }
+
+    void removeProducer(String group, Client client) {
+        producers.computeIfPresent(
+                group, (name, clients) -> clients.remove(client) && clients.isEmpty() ? null : clients);
+    }
+
+    void addConsumer(String name, Client client, Json consumer) {
+        List<Subscription> wanted = consumer.objects("subscriptionDataSet").stream()
+                .map(Subscription::of)
+                .toList();
+        boolean isBroadcasting = consumer.string("messageModel", "").equals("BROADCASTING");
+        ConsumerGroup group = consumers.computeIfAbsent(name, ConsumerGroup::new);
+        group.isBroadcasting = isBroadcasting;
+        boolean isNew = group.clients.add(client);
+        if (isNew) {
+            record("consumer-joined", name, client);
+        }
+        if (group.subscribe(wanted) || isNew) {
+            group.askToRebalance();
+        }
+    }
+
+    void removeConsumer(String name, Client client) {
+        ConsumerGroup group = find(name);
+        if (group.clients.remove(client)) {
+            record("consumer-left", name, client);
+            group.askToRebalance();
+            consumers.values().removeIf(any -> any.clients.isEmpty());
+        }
+    }
+
+    private void record(String kind, String group, Client client) {
+        host.journal().record(kind, "group=" + group + " peer=" + client.peer());
+    }
+
+    private static final class ConsumerGroup {
+
+        private final String name;
+        private final Set<Client> clients = new LinkedHashSet<>();
+        private final SortedMap<String, Subscription> subscriptions = new TreeMap<>();
+        private boolean isBroadcasting;
+
+        ConsumerGroup(String name) {
+            this.name = name;
+        }
+
+        /** A group has one subscription, so members that disagree overwrite one another, as in RocketMQ. Returns whether the topics have changed. */
+        boolean subscribe(List<Subscription> wanted) {
+            Set<String> before = Set.copyOf(subscriptions.keySet());
+            wanted.forEach(next ->
+                    subscriptions.merge(next.topic(), next, (old, any) -> next.version() > old.version() ? next : old));
+            subscriptions
+                    .keySet()
+                    .retainAll(wanted.stream().map(Subscription::topic).toList());
+            return !before.equals(subscriptions.keySet());
+        }
+
+        void askToRebalance() {
+            if (!isBroadcasting) {
+                clients.forEach(client -> client.send(
+                        Frame.oneWay(RequestCode.NOTIFY_CONSUMER_IDS_CHANGED).with("consumerGroup", name)));
+            }
+        }
+    }
+}
