@@ -59,7 +59,7 @@ public interface Replication {
     /** The result of waiting for slaves. The message stays in the log of the master in each case. */
     enum Ack {
         OK,
-        SLAVE_NOT_AVAILABLE,
+
         FLUSH_SLAVE_TIMEOUT
     }
 }

@@ -51,4 +51,12 @@ public record TopicConfig(String name, int readQueueCount, int writeQueueCount, 
     public boolean permits(int permission) {
         return (perm & permission) != 0;
     }
+
+    /** {@return this topic as RocketMQ prints it in a refusal} */
+    public String describe() {
+        String letters = (permits(READ) ? "R" : "-") + (permits(WRITE) ? "W" : "-") + (permits(INHERIT) ? "X" : "-");
+        return "TopicConfig [topicName=" + name + ", readQueueNums=" + readQueueCount + ", writeQueueNums="
+                + writeQueueCount + ", perm=" + letters
+                + ", topicFilterType=SINGLE_TAG, topicSysFlag=0, order=false, attributes={}]";
+    }
 }

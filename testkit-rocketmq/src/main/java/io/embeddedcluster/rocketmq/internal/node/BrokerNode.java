@@ -7,7 +7,10 @@ import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
 import io.embeddedcluster.rocketmq.internal.connection.Handlers;
 import io.embeddedcluster.rocketmq.internal.group.Groups;
+import io.embeddedcluster.rocketmq.internal.messaging.Messaging;
+import io.embeddedcluster.rocketmq.internal.replication.Replica;
 import io.embeddedcluster.rocketmq.internal.route.Registrar;
+import org.jspecify.annotations.Nullable;
 
 /** One run of a broker. */
 public final class BrokerNode implements NodeProgram {
@@ -16,6 +19,8 @@ public final class BrokerNode implements NodeProgram {
     private final Handlers handlers;
     private final Registrar registrar;
     private final Groups groups;
+    private final Messaging messaging;
+    private @Nullable Replica replica;
 
     /** Makes a broker that has not started. */
     public BrokerNode(Host host, NodeSetup setup) {
@@ -23,6 +28,7 @@ public final class BrokerNode implements NodeProgram {
         this.handlers = new Handlers(host, setup.observer());
         this.registrar = new Registrar(broker);
         this.groups = new Groups(broker, registrar);
+        this.messaging = new Messaging(broker, groups, handlers);
         groups.addTo(handlers);
         new TopicRequests(broker, registrar).addTo(handlers);
     }
@@ -37,16 +43,32 @@ public final class BrokerNode implements NodeProgram {
         return groups;
     }
 
+    /** {@return this broker's part in its group; null before the start, and without a controller} */
+    public @Nullable Replica replica() {
+        return replica;
+    }
+
     @Override
     public void start() {
         broker.recover();
         groups.start();
-        broker.host().network().listen(handlers::accept);
+        Replica inGroup = broker.setup().layout().hasController() ? new Replica(broker) : null;
+        replica = inGroup;
+        if (inGroup != null) {
+            broker.replicateWith(inGroup);
+            inGroup.start();
+        }
+        messaging.start();
+        broker.host()
+                .network()
+                .listen(stream ->
+                        inGroup != null && stream.isInternal() ? inGroup.accept(stream) : handlers.accept(stream));
         registrar.start();
     }
 
     @Override
     public void shutdown(Runnable done) {
+        messaging.shutdown();
         groups.shutdown();
         broker.store().flush(isDurable -> done.run());
     }

@@ -83,7 +83,8 @@ public record Message(
         return changed(copy -> Arrays.stream(names).forEach(copy::remove));
     }
 
-    private Message changed(Consumer<Map<String, String>> change) {
+    /** {@return this message with other properties} The change gets a copy of the present ones. */
+    public Message changed(Consumer<Map<String, String>> change) {
         Map<String, String> copy = new LinkedHashMap<>(properties);
         change.accept(copy);
         return new Message(topic, queueId, flag, sysFlag, bornMillis, bornHost, reconsumeTimes, halfOffset, copy, body);

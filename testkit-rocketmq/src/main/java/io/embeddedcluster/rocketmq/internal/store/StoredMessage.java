@@ -107,13 +107,15 @@ public record StoredMessage(Message message, long queueOffset, long logOffset, l
         return isIntact ? new StoredMessage(message, queueOffset, logOffset, storeMillis, storeHost) : null;
     }
 
-    private static ByteBuffer take(ByteBuffer in, int sizeBytes) {
+    /** {@return the next bytes of the buffer, which moves on} */
+    public static ByteBuffer take(ByteBuffer in, int sizeBytes) {
         ByteBuffer part = in.slice(in.position(), sizeBytes);
         in.position(in.position() + sizeBytes);
         return part;
     }
 
-    private static String text(ByteBuffer in, int sizeBytes) {
+    /** {@return the next bytes of the buffer as text} The buffer moves on. */
+    public static String text(ByteBuffer in, int sizeBytes) {
         ByteBuffer part = take(in, sizeBytes);
         byte[] bytes = new byte[sizeBytes];
         part.get(bytes);

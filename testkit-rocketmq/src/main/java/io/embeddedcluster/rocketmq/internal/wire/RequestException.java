@@ -5,16 +5,21 @@ public final class RequestException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final ResponseCode code;
+    private final transient Frame response;
 
     /** Makes the refusal of a request. */
     public RequestException(ResponseCode code, String remark) {
-        super(remark, null, false, false);
-        this.code = code;
+        this(Frame.response(code).withRemark(remark));
+    }
+
+    /** Makes a refusal that has fields, too. */
+    public RequestException(Frame response) {
+        super(response.remark(), null, false, false);
+        this.response = response;
     }
 
     /** {@return the response for the client} */
     public Frame response() {
-        return Frame.response(code).withRemark(String.valueOf(getMessage()));
+        return response;
     }
 }

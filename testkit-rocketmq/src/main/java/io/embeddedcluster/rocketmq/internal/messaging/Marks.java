@@ -1,0 +1,93 @@
+package io.embeddedcluster.rocketmq.internal.messaging;
+
+import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.store.Message;
+import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
+import io.embeddedcluster.rocketmq.internal.wire.RequestException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Remembers which waiting messages a master has dealt with. It writes their log offsets into the log, many at a time and a little later.
+ * So after a crash or a failover, the next master deals with the last messages again, and consumers get duplicates, as in RocketMQ.
+ */
+final class Marks {
+
+    private final Broker broker;
+    private final Appender appender;
+    private final String topic;
+    private final Duration interval;
+    private final List<Long> unwritten = new ArrayList<>();
+    private boolean isWriteDue;
+
+    Marks(Broker broker, Appender appender, String topic, Duration interval) {
+        this.broker = broker;
+        this.appender = appender;
+        this.topic = topic;
+        this.interval = interval;
+    }
+
+    /** {@return the messages of these topics that have no mark in the log} */
+    List<StoredMessage> unmarked(String... waitingTopics) {
+        Set<Long> marked = new HashSet<>();
+        for (StoredMessage marks : broker.store().messages(topic)) {
+            for (ByteBuffer offsets = marks.message().body(); offsets.hasRemaining(); ) {
+                marked.add(offsets.getLong());
+            }
+        }
+        return Arrays.stream(waitingTopics)
+                .flatMap(waiting -> broker.store().messages(waiting).stream())
+                .filter(stored -> !marked.contains(stored.logOffset()))
+                .toList();
+    }
+
+    void mark(StoredMessage stored) {
+        unwritten.add(stored.logOffset());
+        writeLater();
+    }
+
+    private void writeLater() {
+        if (!isWriteDue) {
+            isWriteDue = true;
+            broker.host().timers().scheduleLoosely(interval, () -> {
+                isWriteDue = false;
+                write();
+            });
+        }
+    }
+
+    void write() {
+        if (unwritten.isEmpty()) {
+            return;
+        }
+        ByteBuffer offsets = ByteBuffer.allocate(unwritten.size() * Long.BYTES);
+        unwritten.forEach(offsets::putLong);
+        try {
+            appender.append(new Message(
+                    topic,
+                    0,
+                    0,
+                    0,
+                    broker.host().clock().wallMillis(),
+                    Appender.host(0),
+                    0,
+                    0,
+                    Map.of(),
+                    offsets.flip()));
+            unwritten.clear();
+        } catch (RequestException refused) {
+            writeLater();
+        }
+    }
+
+    /** Drops the marks that are not written, because a slave may lose the messages that they refer to. */
+    void forget() {
+        unwritten.clear();
+    }
+}

@@ -1,0 +1,87 @@
+package io.embeddedcluster.rocketmq.internal.messaging;
+
+import io.embeddedcluster.internal.host.Timers;
+import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.connection.Exchange;
+import io.embeddedcluster.rocketmq.internal.group.Groups;
+import io.embeddedcluster.rocketmq.internal.store.QueueName;
+import io.embeddedcluster.rocketmq.internal.wire.Frame;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** Serves pulls. A pull at the end of its queue waits for the next message, if the consumer allows it. */
+final class Pulls {
+
+    private static final int COMMITS_OFFSET = 1;
+    private static final int MAY_WAIT = 2;
+
+    /** If more pulls wait, a further one gets its answer at once. */
+    private static final int MOST_WAITING = 100_000;
+
+    private static final long LONGEST_WAIT_MILLIS = Integer.MAX_VALUE;
+
+    private final Broker broker;
+    private final Groups groups;
+    private final Map<Pull, Timers.Timer> waiting = new LinkedHashMap<>();
+    private boolean isLookDue;
+
+    Pulls(Broker broker, Groups groups) {
+        this.broker = broker;
+        this.groups = groups;
+    }
+
+    void serve(Exchange exchange) {
+        Frame request = exchange.request();
+        String group = request.field("consumerGroup");
+        int flags = request.intField("sysFlag");
+        long waitMillis = Math.min(request.longField("suspendTimeoutMillis"), LONGEST_WAIT_MILLIS);
+        Messaging.requireMaster(broker);
+
+        PullRules rules = new PullRules(broker, groups, exchange, group);
+        rules.checkGroup();
+        QueueName queue = rules.readableQueue();
+
+        Pull pull = new Pull(
+                exchange,
+                group,
+                queue,
+                request.longField("queueOffset"),
+                request.intField("maxMsgNums"),
+                rules.tagCodes(queue.topic()));
+        if ((flags & COMMITS_OFFSET) != 0) {
+            groups.offsets().commit(group, queue, request.longField("commitOffset"));
+        }
+        if ((flags & MAY_WAIT) != 0
+                && waitMillis > 0
+                && pull.offset() == broker.maxOffset(queue)
+                && waiting.size() < MOST_WAITING) {
+            waiting.put(
+                    pull, broker.host().timers().scheduleLoosely(Duration.ofMillis(waitMillis), () -> endWait(pull)));
+        } else {
+            pull.answer(broker);
+        }
+    }
+
+    /** Looks for pulls that can go on, after the tasks that are queued. So one answer can have the messages of many sends. */
+    void lookSoon() {
+        if (!isLookDue && !waiting.isEmpty()) {
+            isLookDue = true;
+            broker.host().execute(() -> {
+                isLookDue = false;
+                waiting.keySet().stream()
+                        .filter(pull -> pull.offset() < broker.maxOffset(pull.queue()))
+                        .toList()
+                        .forEach(this::endWait);
+            });
+        }
+    }
+
+    private void endWait(Pull pull) {
+        Objects.requireNonNull(waiting.remove(pull)).cancel();
+        if (pull.exchange().client().isOpen()) {
+            pull.answer(broker);
+        }
+    }
+}
