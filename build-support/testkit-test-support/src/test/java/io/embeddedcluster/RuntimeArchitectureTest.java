@@ -46,6 +46,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.observer",
             ".internal.passage",
             ".internal.host.live",
+            ".internal.host.live.certificate",
             ".internal.host.toxic",
             ".internal.host",
             ".internal.edge",

@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.engine.kafka.ClientTokens;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserCertificate;
-import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.internal.kafka.login.JaasConfig;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
 import io.embeddedcluster.internal.kafka.login.Users;

@@ -10,7 +10,7 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
-import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.internal.judge.check.AcknowledgementLedger;
 import io.embeddedcluster.internal.judge.check.ZxidLedger;
 import io.embeddedcluster.internal.judge.recording.QuorumRecorder;

@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.UserCertificate;
-import io.embeddedcluster.internal.host.live.CertificateAuthority;
-import io.embeddedcluster.internal.host.live.KeyStoreFile;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
+import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
+import io.embeddedcluster.internal.host.live.certificate.KeyStoreFile;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.login.PrincipalRules;
 import java.util.LinkedHashMap;

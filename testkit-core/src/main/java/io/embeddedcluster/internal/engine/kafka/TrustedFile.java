@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
-import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 
 /**
  * A trust store with the certificate that clients must trust.

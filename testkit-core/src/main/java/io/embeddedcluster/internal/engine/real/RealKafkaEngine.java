@@ -19,7 +19,7 @@ import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.engine.process.PauseSignals;
-import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.internal.judge.check.ClusterCheck;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
-import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.rabbitmq.internal.cluster.Alarm;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;

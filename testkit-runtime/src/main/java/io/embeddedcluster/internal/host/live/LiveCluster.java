@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.netty.channel.EventLoop;
 import java.io.PrintWriter;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.host.live;
 
+import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

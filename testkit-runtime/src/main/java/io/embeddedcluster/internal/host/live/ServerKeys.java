@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.host.live;
 
+import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

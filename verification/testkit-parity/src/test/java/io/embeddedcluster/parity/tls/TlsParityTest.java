@@ -7,7 +7,7 @@ import io.embeddedcluster.ClientCertificate;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Users;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.host.live.TrustStoreFile;
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.math.BigInteger;

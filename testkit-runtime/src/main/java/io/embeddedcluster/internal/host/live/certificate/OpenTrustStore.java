@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.host.live;
+package io.embeddedcluster.internal.host.live.certificate;
 
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;

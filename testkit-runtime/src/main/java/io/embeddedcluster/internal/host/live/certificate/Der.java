@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.host.live;
+package io.embeddedcluster.internal.host.live.certificate;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;

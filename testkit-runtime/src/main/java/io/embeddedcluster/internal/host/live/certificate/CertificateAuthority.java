@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.host.live;
+package io.embeddedcluster.internal.host.live.certificate;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +77,7 @@ public final class CertificateAuthority {
     }
 
     /** {@return a new authority for the nodes and clients of one cluster} */
-    static CertificateAuthority ofCluster() {
+    public static CertificateAuthority ofCluster() {
         return new CertificateAuthority("Embedded Cluster Testkit CA");
     }
 
@@ -104,7 +104,7 @@ public final class CertificateAuthority {
     }
 
     /** Issues the same with an RSA key, for clients that have only cipher suites with RSA. */
-    Issued issueWithRsa(String host, boolean isExpired) {
+    public Issued issueWithRsa(String host, boolean isExpired) {
         return issue(host, isExpired, Rsa.KEYS);
     }
 
@@ -198,7 +198,7 @@ public final class CertificateAuthority {
     }
 
     /** {@return the certificate that clients must trust} */
-    X509Certificate certificate() {
+    public X509Certificate certificate() {
         return certificate;
     }
 
