@@ -11,10 +11,10 @@ public enum ApplicationFault {
     /** Selects one of the other faults each time, among the faults that the servers support and that have a subject at this time. */
     ANY,
 
-    /** Expels a member of a Kafka group, as if its session had timed out. */
+    /** Expels a member of a Kafka or RocketMQ group, as if its session had timed out. */
     EXPEL_MEMBER,
 
-    /** Adds a consumer to a Kafka group, which leaves after the rebalance. */
+    /** Adds a consumer to a Kafka or RocketMQ group, which leaves after the rebalance. */
     ADD_MEMBER,
 
     /** Lets an open Kafka transaction time out. */

@@ -63,12 +63,17 @@ public record RequestChoices<S extends Triggered<S>>(Map<String, BiFunction<S, S
      * @throws IllegalArgumentException if there is no such kind
      */
     public static <E extends Enum<E>> E kind(String word, E[] kinds) {
+        return constant("request", word, kinds);
+    }
+
+    /** As {@link #kind} for another argument of a command, which has this name in the message. */
+    public static <E extends Enum<E>> E constant(String name, String word, E[] kinds) {
         List<String> words = Stream.of(kinds)
                 .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .toList();
         int index = words.indexOf(word.toLowerCase(Locale.ROOT).replace('_', '-'));
         if (index < 0) {
-            throw new IllegalArgumentException("request: " + word + " (expected: one of " + words + ")");
+            throw new IllegalArgumentException(name + ": " + word + " (expected: one of " + words + ")");
         }
         return kinds[index];
     }

@@ -107,6 +107,6 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
                 LIMIT,
                 () -> moments.progressCount() > before
                         || fired.stream().allMatch(fault -> fault.stall().compareTo(patience.afterFailure()) >= 0));
-        return moments.progressCount() > before;
+        return moments.progressCount() > before || fired.stream().anyMatch(Ambush::isLasting);
     }
 }

@@ -125,6 +125,11 @@ public class Production {
         return true;
     }
 
+    /** {@return whether a client library has not caught up with a fault, and waits for a timer of its own} A fault lasts so long. */
+    public boolean hasLaggingClient() {
+        return false;
+    }
+
     /** {@return whether the servers know that they will never deliver another message of the present ones; empty if they have no consumers} */
     public Optional<Boolean> isDrained() {
         return Optional.empty();

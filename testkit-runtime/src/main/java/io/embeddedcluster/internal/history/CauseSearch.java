@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.history;
 
+import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import java.util.ArrayDeque;
@@ -71,6 +72,19 @@ public final class CauseSearch {
         return entries.stream()
                 .filter(entry -> entry.clusterMillis() >= fromMicros / MICROS_PER_MILLI && condition.test(entry))
                 .findFirst();
+    }
+
+    /** {@return the finding with the causes about the nodes that its story names} */
+    public Finding explain(Finding finding) {
+        return new Finding(
+                finding.name(),
+                finding.status(),
+                finding.story(),
+                finding.subject(),
+                finding.client(),
+                finding.beginMicros(),
+                finding.endMicros(),
+                of(finding.story(), finding.beginMicros(), finding.endMicros()));
     }
 
     /** {@return the causes of a finding about the nodes that its story names, oldest first} */

@@ -246,6 +246,7 @@ public final class Ambush implements Moments.Listener {
                 stage.release();
                 stage.awaitRecovery(population);
             }
+            stage.awaitLaggingClients();
         } catch (RuntimeException e) {
             problem = new IllegalStateException(aim + " has failed: " + e.getMessage(), e);
         } finally {

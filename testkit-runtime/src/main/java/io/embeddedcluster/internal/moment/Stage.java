@@ -23,6 +23,9 @@ final class Stage implements Scene {
     /** The clients of a server learn of most faults with their next heartbeat, which comes after three seconds. */
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(8);
 
+    /** Two timers of half a minute can follow one another. */
+    private static final Duration LAG_LIMIT = Duration.ofSeconds(70);
+
     /** After so many steps of the others, the work of a zombie is stale. */
     private static final int TAKEOVER_STEPS = 2;
 
@@ -67,6 +70,18 @@ final class Stage implements Scene {
                                 .allMatch(member -> member.target().hasRecovered())
                         && population() >= population
                         && isCalm());
+    }
+
+    /** Waits until the timers of the client libraries have let them catch up with the fault. */
+    void awaitLaggingClients() {
+        if (hasLaggingClient()) {
+            release();
+            await(LAG_LIMIT, () -> !hasLaggingClient());
+        }
+    }
+
+    private boolean hasLaggingClient() {
+        return moments.members().stream().anyMatch(member -> member.production().hasLaggingClient());
     }
 
     private boolean isCalm() {

@@ -42,6 +42,11 @@ public final class QueueCheck implements MessageSources {
 
         /** {@return the ids of the messages in a queue; empty if no running node can tell} */
         Optional<Set<String>> storedIds(String queue);
+
+        /** {@return a name for the messages among which a sent message keeps its order} */
+        default String laneOf(QueueEvent send) {
+            return send.queue();
+        }
     }
 
     private final QueueLog log;
@@ -175,7 +180,7 @@ public final class QueueCheck implements MessageSources {
                 .forEach(send -> nameOf.apply(new Message(send.queue(), send.fields()))
                         .ifPresent(name -> causes.add(new Cause(
                                 RecordText.of(name),
-                                send.queue(),
+                                queues.laneOf(send),
                                 naming.isPresent() ? name : send.fields(),
                                 send.micros(),
                                 send.isSettled(),

@@ -7,7 +7,8 @@ import java.util.Map;
  *
  * @param id tells the message from the others in its queue; if the queue has no ids, the contents. Empty for an event of the whole queue
  * @param fields the contents of a message that is sent, or the {@link #REASON} of a removal; otherwise empty
- * @param group the consumers that share the messages; empty if the queue has only one group
+ * @param group the consumers that share the messages; empty if the queue has only one group. For a send, empty or its
+ *     {@linkplain QueueCheck.Queues#laneOf lane}
  * @param answer what has become of the server's answer to the client
  */
 public record QueueEvent(
