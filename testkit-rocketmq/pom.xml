@@ -16,6 +16,8 @@
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
     <module.name>io.embeddedcluster.rocketmq</module.name>
+    <standalone.jar>testkit-rocketmq-standalone.jar</standalone.jar>
+    <standalone.main>io.embeddedcluster.rocketmq.internal.launcher.Main</standalone.main>
   </properties>
 
   <dependencies>
@@ -27,4 +29,28 @@
       <optional>true</optional>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <artifactSet>
+            <includes>
+              <include>io.embeddedcluster:*</include>
+              <include>io.netty:*</include>
+              <include>org.slf4j:*</include>
+              <include>info.picocli:*</include>
+              <include>com.google.code.gson:*</include>
+            </includes>
+          </artifactSet>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

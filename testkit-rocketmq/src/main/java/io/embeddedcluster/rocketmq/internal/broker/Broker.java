@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.observer.ClusterEvent;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
 import io.embeddedcluster.rocketmq.internal.config.RocketMqConfig;
-import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
 import io.embeddedcluster.rocketmq.internal.store.MessageStore;
 import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import java.util.ArrayList;
@@ -39,7 +38,6 @@ public final class Broker {
     public void recover() {
         store.recover();
         topics.recover(setup);
-        tell(new BrokerEvent.Recovered(store.endOffset()));
     }
 
     /** {@return the machine of this run} */

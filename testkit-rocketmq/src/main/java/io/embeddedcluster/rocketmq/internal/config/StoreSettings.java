@@ -7,8 +7,9 @@ import io.embeddedcluster.internal.config.ConfigType;
 /** The settings of topics, the log, delays and transactions. Times are in milliseconds, unless the name has a unit. */
 final class StoreSettings {
 
-    /** Levels 1 and 2 are RocketMQ's. Retries use the levels from 3 on, which take from 10 s to 2 h in RocketMQ. */
-    private static final String DELAY_LEVELS = "1s 5s" + " 100ms".repeat(16);
+    /** RocketMQ's levels take from 1 s to 2 h. Retries use the levels from 3 on, and together they outlast the outages of an exploration. */
+    private static final String DELAY_LEVELS =
+            "50ms 75ms 100ms 150ms 200ms 300ms 400ms 500ms 600ms 700ms 800ms 900ms 1s 1200ms 1400ms 1600ms 1800ms 2s";
 
     private StoreSettings() {}
 
@@ -27,7 +28,8 @@ final class StoreSettings {
         all.add("rejectTransactionMessage", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
         all.add("transactionTimeOut", ConfigType.INT, "1000", positive);
         all.add("transactionCheckInterval", ConfigType.INT, "1000", positive);
-        all.add("transactionCheckMax", ConfigType.INT, "15", positive);
+        // The checks must outlast the 30 s between two heartbeats of a producer, as RocketMQ's 15 slower checks do.
+        all.add("transactionCheckMax", ConfigType.INT, "60", positive);
         all.add("transactionOpBatchInterval", ConfigType.INT, "300", positive);
     }
 }

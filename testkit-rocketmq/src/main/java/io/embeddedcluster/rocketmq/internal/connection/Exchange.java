@@ -6,6 +6,7 @@ import io.embeddedcluster.rocketmq.internal.event.ClientEvent;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One request and its response. A fault that delays or drops one of them does not hold up the other exchanges of the connection. */
@@ -17,6 +18,11 @@ public final class Exchange {
 
     /** Whether this is the first of two deliveries of one request, whose response the client does not get. */
     private final boolean isMuted;
+
+    /** The result that the client gets for a success. A fault can make it a warning. */
+    private ResponseCode success = ResponseCode.SUCCESS;
+
+    private IntConsumer whenAnswered = code -> {};
 
     Exchange(Client client, Frame request) {
         this(client, request, false);
@@ -43,12 +49,18 @@ public final class Exchange {
         new Step(null).admit(atEdge);
     }
 
-    /** Sends the response, unless the request is one-way. Call this once. */
+    /** Gives the action the result of the response, if the response passes the edge. */
+    public void whenAnswered(IntConsumer action) {
+        whenAnswered = action;
+    }
+
+    /** Sends the response, unless the request is one-way. Faults of responses act in both cases. Call this once. */
     public void answer(Frame response) {
-        if (isAwaited()) {
+        if (!isMuted && client.isOpen()) {
             boolean isInVain = atEdge.api().equals(RequestCode.PULL_MESSAGE.kind())
                     && !response.body().hasRemaining();
-            new Step(response).release(isInVain ? atEdge.inVain() : atEdge);
+            new Step(response.code() == ResponseCode.SUCCESS.number() ? response.withCode(success) : response)
+                    .release(isInVain ? atEdge.inVain() : atEdge);
         }
     }
 
@@ -62,7 +74,8 @@ public final class Exchange {
 
     private void send(Frame response) {
         if (isAwaited()) {
-            client.node.observer.tell(new ClientEvent.Answered(this, response.code(), response.fields()));
+            client.node.observer.tell(new ClientEvent.Answered(this, atEdge, response));
+            whenAnswered.accept(response.code());
             client.send(response.answering(request));
         }
     }
@@ -96,10 +109,14 @@ public final class Exchange {
 
         @Override
         protected void refuse(String error) {
-            if (response == null) {
+            ResponseCode result = ResponseCode.valueOf(error);
+            if (result.isWarning()) {
+                success = result;
+                pass();
+            } else {
                 tellAsked();
+                send(Frame.response(result).withRemark("a fault of the test"));
             }
-            send(Frame.response(ResponseCode.valueOf(error)).withRemark("a fault of the test"));
         }
 
         @Override

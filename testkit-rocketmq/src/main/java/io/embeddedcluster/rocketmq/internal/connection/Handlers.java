@@ -29,6 +29,7 @@ public final class Handlers {
     final NodeObserver observer;
     private final Map<RequestCode, Consumer<Exchange>> byCode = new EnumMap<>(RequestCode.class);
     private final Set<String> warnings = new TreeSet<>();
+    private final Set<String> peers = new TreeSet<>();
 
     /** Makes a table without handlers. */
     public Handlers(Host host, ClusterObserver observer) {
@@ -50,7 +51,15 @@ public final class Handlers {
 
     /** {@return the handler for the stream of a new client} */
     public StreamHandler accept(Stream stream) {
-        return new Client(this, stream);
+        Client client = new Client(this, stream);
+        peers.add(client.peer());
+        client.whenEnded(() -> peers.remove(client.peer()));
+        return client;
+    }
+
+    /** {@return the clients that are connected, as the journal names them} */
+    public Set<String> peers() {
+        return Set.copyOf(peers);
     }
 
     void serve(Exchange exchange) {

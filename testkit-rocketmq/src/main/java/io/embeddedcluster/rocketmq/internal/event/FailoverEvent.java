@@ -22,7 +22,4 @@ public sealed interface FailoverEvent extends ClusterEvent {
      */
     record Acknowledged(String group, int epoch, long endOffset, int copyCount, boolean isPromised)
             implements FailoverEvent {}
-
-    /** The broker has removed the end of its log from this offset on. */
-    record Truncated(long endOffset) implements FailoverEvent {}
 }

@@ -84,11 +84,11 @@ public final class Groups {
     }
 
     /** Acts as if a client had been silent for long: its connection ends, and its locks expire. */
-    public void expire(String peer) {
-        members.clients().stream().filter(client -> client.peer().equals(peer)).forEach(client -> {
-            locks.expire(client.id());
-            client.close("no heartbeat");
-        });
+    public void expire(String clientId) {
+        locks.expire(clientId);
+        members.clients().stream()
+                .filter(client -> client.id().equals(clientId))
+                .forEach(client -> client.close("no heartbeat"));
     }
 
     private void heartbeat(Exchange exchange) {
@@ -123,7 +123,7 @@ public final class Groups {
     }
 
     private Frame listMembers(Frame request) {
-        List<String> ids = members.of(request.field(GROUP));
+        List<String> ids = members.withGuests(request.field(GROUP));
         if (ids.isEmpty()) {
             throw new RequestException(
                     ResponseCode.SYSTEM_ERROR, "no consumer for this group, " + request.field(GROUP));

@@ -17,6 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,27 @@ public final class Members {
     /** {@return the client id of each connection of the group's consumers} */
     public List<String> of(String group) {
         return find(group).clients.stream().map(Client::id).toList();
+    }
+
+    /** The consumers sort the ids, and the first ids get queues. */
+    List<String> withGuests(String group) {
+        return Stream.concat(
+                        IntStream.rangeClosed(1, find(group).guestCount).mapToObj(number -> "0.0.0.0@guest-" + number),
+                        of(group).stream())
+                .toList();
+    }
+
+    /** Gives a group so many further consumers, which read nothing. With 0, they leave. */
+    public void host(String name, int guestCount) {
+        ConsumerGroup group = find(name);
+        group.guestCount = guestCount;
+        host.journal().record(guestCount == 0 ? "consumer-left" : "consumer-joined", "group=" + name + " peer=guests");
+        group.askToRebalance();
+    }
+
+    /** {@return whether a producer of the group is connected} */
+    public boolean hasProducer(String group) {
+        return producers.containsKey(group);
     }
 
     /** {@return what the group wants from each topic, by the name of the topic} */
@@ -133,6 +156,7 @@ public final class Members {
         private final Set<Client> clients = new LinkedHashSet<>();
         private final SortedMap<String, Subscription> subscriptions = new TreeMap<>();
         private boolean isBroadcasting;
+        private int guestCount;
 
         ConsumerGroup(String name) {
             this.name = name;

@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.Replication;
-import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
 import io.embeddedcluster.rocketmq.internal.store.Message;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
@@ -47,12 +46,7 @@ final class Appender {
         if (replication.refusesWrites()) {
             throw new RequestException(ResponseCode.SYSTEM_ERROR, "in-sync replicas not enough");
         }
-        List<StoredMessage> stored = write(messages);
-        stored.forEach(each -> broker.tell(new BrokerEvent.Stored(each, replication.epoch())));
-        return stored;
-    }
 
-    private List<StoredMessage> write(List<Message> messages) {
         try {
             return broker.store().append(messages, host(broker.host().network().port()));
         } catch (DiskException refused) {

@@ -1,13 +1,17 @@
 package io.embeddedcluster.rocketmq.internal.messaging;
 
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.connection.Exchange;
 import io.embeddedcluster.rocketmq.internal.connection.Handlers;
+import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
 import io.embeddedcluster.rocketmq.internal.group.Groups;
+import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 
 /** All that a broker does with messages. Only a master serves sends and pulls, releases delayed messages, and checks transactions. */
@@ -61,10 +65,32 @@ public final class Messaging {
         }
     }
 
+    /** {@return whether a delay or a transaction holds a message back} */
+    public boolean holdsMessages() {
+        return delays.holdsMessages() || !transactions.producerGroups().isEmpty();
+    }
+
+    /** {@return the producer groups that have an open transaction} */
+    public List<String> undecidedGroups() {
+        return transactions.producerGroups();
+    }
+
     /** Writes to the log which messages are dealt with, so that the next run does not repeat them. */
     public void shutdown() {
         delays.shutdown();
         transactions.shutdown();
+    }
+
+    /** Reports that the messages of a request are stored, and later its answer. */
+    static void report(Broker broker, Exchange exchange, List<StoredMessage> stored, boolean isAwaited) {
+        broker.tell(new BrokerEvent.Accepted(
+                exchange.client().address(),
+                stored,
+                broker.replication().epoch(),
+                broker.store().endOffset(),
+                exchange.request().isOneWay(),
+                isAwaited));
+        exchange.whenAnswered(code -> broker.tell(new BrokerEvent.Receipted(stored, code)));
     }
 
     static void requireMaster(Broker broker) {

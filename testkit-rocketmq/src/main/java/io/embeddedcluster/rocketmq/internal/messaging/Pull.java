@@ -75,7 +75,8 @@ record Pull(Exchange exchange, String group, QueueName queue, long offset, int m
         if (found.isEmpty()) {
             answer(ResponseCode.PULL_RETRY_IMMEDIATELY, "NO_MATCHED_MESSAGE", next, maxOffset, records);
         } else {
-            broker.tell(new BrokerEvent.Delivered(exchange.client().peer(), group, found));
+            exchange.whenAnswered(code ->
+                    broker.tell(new BrokerEvent.Delivered(exchange.client().address(), group, found)));
             answer(ResponseCode.SUCCESS, "FOUND", next, maxOffset, records);
         }
     }

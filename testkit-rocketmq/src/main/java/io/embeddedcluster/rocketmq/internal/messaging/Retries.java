@@ -3,7 +3,6 @@ package io.embeddedcluster.rocketmq.internal.messaging;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
 import io.embeddedcluster.rocketmq.internal.connection.Exchange;
-import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
 import io.embeddedcluster.rocketmq.internal.group.GroupConfig;
 import io.embeddedcluster.rocketmq.internal.group.Groups;
 import io.embeddedcluster.rocketmq.internal.store.Message;
@@ -13,6 +12,7 @@ import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
+import java.util.List;
 
 /** Stores a message that a consumer has failed on: after a delay in the retry topic of its group, or at last as a dead letter. */
 final class Retries {
@@ -57,8 +57,7 @@ final class Retries {
             properties.put(
                     MessageProperties.DELAY_LEVEL, Integer.toString(level == 0 ? FIRST_LEVEL + retryCount : level));
         });
-        delays.append(isDead ? dead(retry, group) : retry);
-        broker.tell(new BrokerEvent.SentBack(exchange.client().peer(), group, original, isDead));
+        Messaging.report(broker, exchange, List.of(delays.append(isDead ? dead(retry, group) : retry)), false);
         exchange.answer(Frame.success());
     }
 

@@ -5,7 +5,6 @@ import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
 import io.embeddedcluster.rocketmq.internal.config.Layout;
 import io.embeddedcluster.rocketmq.internal.connection.Client;
 import io.embeddedcluster.rocketmq.internal.connection.Exchange;
-import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
 import io.embeddedcluster.rocketmq.internal.store.Message;
 import io.embeddedcluster.rocketmq.internal.store.MessageProperties;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
@@ -20,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -51,16 +49,7 @@ final class Sends {
     void serve(Exchange exchange) {
         SendRequest request = SendRequest.of(exchange);
         List<Message> sent = request.messages();
-        BiConsumer<List<StoredMessage>, Frame> answer = (stored, response) -> {
-            broker.tell(new BrokerEvent.SendAnswered(
-                    exchange.client().peer(),
-                    sent,
-                    stored,
-                    response.code(),
-                    exchange.request().isOneWay(),
-                    request.isAwaited()));
-            exchange.answer(response);
-        };
+
         List<StoredMessage> stored;
         int queueId;
         try {
@@ -69,10 +58,11 @@ final class Sends {
             stored = store(request, sent, queueId);
         } catch (RequestException refusal) {
             Frame refused = refusal.response();
-            answer.accept(List.of(), broker.replication().isMaster() ? withRegion(refused) : refused);
+            exchange.answer(broker.replication().isMaster() ? withRegion(refused) : refused);
             return;
         }
-        Consumer<ResponseCode> done = code -> answer.accept(stored, receipt(code, request, queueId, stored));
+        Messaging.report(broker, exchange, stored, request.isAwaited());
+        Consumer<ResponseCode> done = code -> exchange.answer(receipt(code, request, queueId, stored));
         if (request.isAwaited()) {
             appender.awaitSafety(done);
         } else {

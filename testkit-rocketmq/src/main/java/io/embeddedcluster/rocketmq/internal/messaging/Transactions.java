@@ -191,6 +191,13 @@ final class Transactions {
         return text.matches("\\d{1,9}") ? Long.parseLong(text) : otherwise;
     }
 
+    List<String> producerGroups() {
+        return open.values().stream()
+                .map(half -> half.message().property(PRODUCER_GROUP))
+                .distinct()
+                .toList();
+    }
+
     void takeOver() {
         marks.unmarked(SystemTopics.HALF).forEach(this::hold);
     }

@@ -10,6 +10,7 @@ import io.embeddedcluster.rocketmq.internal.group.Groups;
 import io.embeddedcluster.rocketmq.internal.messaging.Messaging;
 import io.embeddedcluster.rocketmq.internal.replication.Replica;
 import io.embeddedcluster.rocketmq.internal.route.Registrar;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a broker. */
@@ -43,9 +44,19 @@ public final class BrokerNode implements NodeProgram {
         return groups;
     }
 
-    /** {@return this broker's part in its group; null before the start, and without a controller} */
-    public @Nullable Replica replica() {
-        return replica;
+    /** {@return the handlers of messages} */
+    public Messaging messaging() {
+        return messaging;
+    }
+
+    /** {@return the clients that are connected} */
+    public Set<String> peers() {
+        return handlers.peers();
+    }
+
+    /** {@return whether this broker has its role, and as a master has all its slaves in sync} */
+    public boolean isSettled() {
+        return replica == null || replica.isSettled();
     }
 
     @Override

@@ -43,9 +43,14 @@ public final class NameServerNode implements NodeProgram {
         return routes.mastersOf(topic);
     }
 
-    /** {@return the controller; empty if the groups have no slaves} */
-    public Optional<Controller> controller() {
-        return controller;
+    /** {@return the clients that are connected} */
+    public Set<String> peers() {
+        return handlers.peers();
+    }
+
+    /** {@return whether this name server has the controller that elects masters at present} */
+    public boolean elects() {
+        return controller.filter(Controller::isLeader).isPresent();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.embeddedcluster.rocketmq.internal.replication;
 
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.MetadataFile;
-import io.embeddedcluster.rocketmq.internal.event.FailoverEvent;
 import java.nio.ByteBuffer;
 
 /** The log of a broker together with its epochs. It outlasts the roles of the broker. */
@@ -47,7 +46,7 @@ final class ReplicaLog {
 
     void truncate(long offset) {
         broker.store().truncate(offset);
-        broker.tell(new FailoverEvent.Truncated(endOffset()));
+
         confirm(confirmOffset);
     }
 }

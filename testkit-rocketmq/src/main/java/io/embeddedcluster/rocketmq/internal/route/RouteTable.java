@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
 import io.embeddedcluster.rocketmq.internal.config.RocketMqConfig;
+import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,6 +25,7 @@ public final class RouteTable {
 
     private final Host host;
     private final Duration expiry;
+    private final boolean createsGroups;
 
     /** For each group, its brokers by their ids. */
     private final SortedMap<String, SortedMap<Long, FromBroker>> groups = new TreeMap<>();
@@ -34,6 +36,7 @@ public final class RouteTable {
     /** Makes an empty table. */
     public RouteTable(Host host, RocketMqConfig config) {
         this.host = host;
+        this.createsGroups = config.booleanValue("autoCreateSubscriptionGroup");
         this.expiry = config.duration("brokerNotActiveTimeoutMillis");
     }
 
@@ -68,8 +71,13 @@ public final class RouteTable {
         return new TreeSet<>(topics.keySet());
     }
 
+    /** A retry topic has its route before the first heartbeat of its consumer group. Otherwise the first retry would wait for the client's next poll. */
     SortedMap<String, TopicConfig> queuesOf(String topic) {
-        return topics.getOrDefault(topic, Collections.emptySortedMap());
+        SortedMap<String, TopicConfig> queues = new TreeMap<>(topics.getOrDefault(topic, Collections.emptySortedMap()));
+        if (createsGroups && topic.startsWith(SystemTopics.RETRY_PREFIX)) {
+            groups.keySet().forEach(group -> queues.putIfAbsent(group, TopicConfig.of(topic, 1)));
+        }
+        return queues;
     }
 
     SortedMap<Long, String> addressesOf(String group) {

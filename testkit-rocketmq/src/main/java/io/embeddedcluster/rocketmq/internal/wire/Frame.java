@@ -42,6 +42,11 @@ public record Frame(
         return new Frame(code, opaque, flags, isBinary, remark, more, body);
     }
 
+    /** {@return this response with another result} */
+    public Frame withCode(ResponseCode result) {
+        return new Frame(result.number(), opaque, flags, isBinary, remark, fields, body);
+    }
+
     /** {@return this frame with another remark} */
     public Frame withRemark(String text) {
         return new Frame(code, opaque, flags, isBinary, text, fields, body);

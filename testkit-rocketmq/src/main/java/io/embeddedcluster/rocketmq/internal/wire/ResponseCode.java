@@ -1,5 +1,7 @@
 package io.embeddedcluster.rocketmq.internal.wire;
 
+import java.util.Arrays;
+
 /** The results of requests. */
 public enum ResponseCode {
     SUCCESS(0),
@@ -30,6 +32,19 @@ public enum ResponseCode {
 
     ResponseCode(int number) {
         this.number = number;
+    }
+
+    /** {@return the result with this number, which must exist} */
+    public static ResponseCode of(int number) {
+        return Arrays.stream(values())
+                .filter(code -> code.number == number)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** {@return whether the master has stored the message of a send, but could not make it safe} The client throws no exception. */
+    public boolean isWarning() {
+        return this == FLUSH_DISK_TIMEOUT || this == SLAVE_NOT_AVAILABLE || this == FLUSH_SLAVE_TIMEOUT;
     }
 
     /** {@return the number in a frame} */

@@ -1,0 +1,15 @@
+package io.embeddedcluster.rocketmq.junit;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Marks a field that the extension fills. It can have any type that {@link EmbeddedRocketMq} lists for parameters. */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.FIELD, ElementType.ANNOTATION_TYPE})
+@ExtendWith(RocketMqExtension.class)
+public @interface RocketMqResource {}

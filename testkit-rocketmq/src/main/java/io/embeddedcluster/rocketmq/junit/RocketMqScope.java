@@ -1,0 +1,11 @@
+package io.embeddedcluster.rocketmq.junit;
+
+/** How long a cluster lives, and which tests use it. */
+public enum RocketMqScope {
+    /** The same cluster for all tests of the annotated class. */
+    CLASS,
+    /** A new cluster for each test method. */
+    METHOD,
+    /** The same cluster for all classes and methods that ask for an equal cluster and run at the same time. */
+    SHARED
+}
