@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.KafkaRequest;
+import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
 import io.embeddedcluster.internal.launcher.Main;
 import io.embeddedcluster.support.OwnProcess;
 import java.net.Socket;
@@ -61,6 +62,8 @@ class SmallGuardsTest {
 
     @Test
     void aClientWithOnlyRsaCipherSuitesConnects() {
+        // The JVM makes its RSA key at the first use. Under load, this would stop the event loop of other tests too.
+        CertificateAuthority.unknown().issueWithRsa(CertificateAuthority.LOCAL_HOST, false);
         try (Cluster cluster = withCertificates().start()) {
             Properties client = cluster.clientProperties();
             client.setProperty("ssl.enabled.protocols", "TLSv1.2");
