@@ -64,10 +64,20 @@ public final class Handlers {
 
     void serve(Exchange exchange) {
         try {
+            refuseCredentials(exchange.request());
             byCode.getOrDefault(RequestCode.of(exchange.request().code()), this::refuse)
                     .accept(exchange);
         } catch (RequestException refusal) {
             exchange.answer(refusal.response());
+        }
+    }
+
+    /** A request for a route may pass, because a client reports each refusal of it as a missing topic. */
+    private void refuseCredentials(Frame request) {
+        if (request.fields().containsKey("AccessKey")
+                && request.code() != RequestCode.GET_ROUTEINFO_BY_TOPIC.number()) {
+            warnOnce(Unsupported.CREDENTIALS);
+            throw new RequestException(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, Unsupported.CREDENTIALS);
         }
     }
 

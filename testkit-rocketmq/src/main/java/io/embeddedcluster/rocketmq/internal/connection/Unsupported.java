@@ -9,6 +9,8 @@ final class Unsupported {
 
     static final String GRPC = "the testkit does not serve the gRPC client (rocketmq-client-java); use rocketmq-client";
 
+    static final String CREDENTIALS =
+            "the testkit has no ACLs and cannot check credentials; remove the access key from the client";
     private static final String TLS =
             "the testkit serves neither TLS nor the gRPC client (rocketmq-client-java); use rocketmq-client without TLS";
     private static final int TLS_HANDSHAKE = 0x16;
