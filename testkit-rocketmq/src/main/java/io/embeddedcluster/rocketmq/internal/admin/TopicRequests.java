@@ -18,12 +18,7 @@ public final class TopicRequests {
 
     private static final int MOST_QUEUES = 1024;
     private static final Set<String> SYSTEM_TOPICS = Set.of(
-            SystemTopics.AUTO_CREATE,
-            "BenchmarkTest",
-            "RMQ_SYS_TRACE_TOPIC",
-            "SELF_TEST_TOPIC",
-            "OFFSET_MOVED_EVENT",
-            Layout.CLUSTER_NAME);
+            SystemTopics.AUTO_CREATE, "BenchmarkTest", "RMQ_SYS_TRACE_TOPIC", "CHECKPOINT_TOPIC", Layout.CLUSTER_NAME);
 
     private final Broker broker;
     private final Registrar registrar;
@@ -45,7 +40,10 @@ public final class TopicRequests {
         TopicConfig.complaintAbout(name).ifPresent(complaint -> {
             throw invalid(complaint);
         });
-        if (SYSTEM_TOPICS.contains(name) || SystemTopics.isReserved(name) || name.startsWith("rmq_sys_")) {
+        if (SYSTEM_TOPICS.contains(name)
+                || SystemTopics.isReserved(name)
+                || name.startsWith("rmq_sys_")
+                || name.equals(broker.group())) {
             throw invalid("The topic[" + name + "] is conflict with system topic.");
         }
         broker.topics()
@@ -54,8 +52,7 @@ public final class TopicRequests {
                         queueCount(request, "readQueueNums"),
                         queueCount(request, "writeQueueNums"),
                         request.intField("perm")));
-        // observed: 5.5.0 leaves this remark in the response.
-        registrar.whenRegistered(() -> exchange.answer(Frame.success().withRemark("not set any response code")));
+        registrar.whenRegistered(() -> exchange.answer(Frame.success().withRemark(Frame.LEFT_OVER_REMARK)));
     }
 
     private static int queueCount(Frame request, String field) {

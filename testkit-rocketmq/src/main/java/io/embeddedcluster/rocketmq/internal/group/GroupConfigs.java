@@ -7,6 +7,7 @@ import io.embeddedcluster.rocketmq.internal.wire.Json;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The consumer groups that exist on a broker, with or without members. They are in a file, and not in the log. */
 public final class GroupConfigs implements Copied {
 
-    private static final Pattern NAME = Pattern.compile("[%|a-zA-Z0-9_-]{1,120}");
+    private static final Pattern NAME = Pattern.compile("[%|a-zA-Z0-9_-]+");
+    private static final int LONGEST_NAME = 120;
 
     private final MetadataFile file;
     private final boolean createsGroups;
@@ -32,7 +34,7 @@ public final class GroupConfigs implements Copied {
 
     /** {@return the group, or null} A group with a valid name is created, if the settings allow this. */
     public @Nullable GroupConfig findOrCreate(String name) {
-        if (createsGroups && !exists(name) && isValid(name)) {
+        if (createsGroups && !exists(name) && complaintAbout(name).isEmpty()) {
             put(GroupConfig.of(name));
         }
         return byName.get(name);
@@ -42,8 +44,17 @@ public final class GroupConfigs implements Copied {
         return byName.containsKey(name);
     }
 
-    static boolean isValid(String name) {
-        return NAME.matcher(name).matches();
+    static Optional<String> complaintAbout(String name) {
+        if (name.isBlank()) {
+            return Optional.of("The specified group is blank.");
+        }
+        String start = "The specified group: " + name;
+        if (!NAME.matcher(name).matches()) {
+            return Optional.of(start + ", contains illegal characters, allowing only ^" + NAME + "$");
+        }
+        return name.length() <= LONGEST_NAME
+                ? Optional.empty()
+                : Optional.of(start + ", is longer than group max length: " + LONGEST_NAME);
     }
 
     void put(GroupConfig group) {

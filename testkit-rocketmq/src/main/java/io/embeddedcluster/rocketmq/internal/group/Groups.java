@@ -183,10 +183,9 @@ public final class Groups {
     private Frame configure(Frame request) {
         Json body = Json.read(request.body());
         GroupConfig group = GroupConfig.of(body);
-        if (!GroupConfigs.isValid(group.groupName())) {
-            throw new RequestException(
-                    ResponseCode.INVALID_PARAMETER, "The specified group: " + group.groupName() + ", is no valid name");
-        }
+        GroupConfigs.complaintAbout(group.groupName()).ifPresent(complaint -> {
+            throw new RequestException(ResponseCode.INVALID_PARAMETER, complaint);
+        });
         if (body.number("retryQueueNums", 1) != 1
                 || body.number("brokerId", 0) != 0
                 || !body.flag("notifyConsumerIdsChangedEnable", true)) {

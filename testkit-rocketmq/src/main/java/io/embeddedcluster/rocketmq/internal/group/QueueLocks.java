@@ -4,10 +4,10 @@ import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.Json;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** The queues that orderly consumers have locked. A lock is in memory only, outlives the connection of its holder, and fences no request. */
 public final class QueueLocks {
@@ -32,7 +32,7 @@ public final class QueueLocks {
     Frame lock(Frame request) {
         Json body = Json.read(request.body());
         String clientId = body.string("clientId");
-        List<Object> granted = new ArrayList<>();
+        Set<Object> granted = new LinkedHashSet<>();
         for (Json queue : body.objects("mqSet")) {
             Place place = new Place(body.string("consumerGroup"), Place.queueOf(queue));
             Lock lock = locks.get(place);

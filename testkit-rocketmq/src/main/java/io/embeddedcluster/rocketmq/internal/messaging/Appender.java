@@ -8,7 +8,6 @@ import io.embeddedcluster.rocketmq.internal.store.Message;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +55,14 @@ final class Appender {
         }
     }
 
-    void checkSize(ByteBuffer body) {
-        if (!body.hasRemaining() || body.remaining() > mostBodyBytes) {
+    void checkSize(int bodyBytes, boolean isBatch) {
+        // observed: 5.5.0 fails with an exception, so the client tries again.
+        if (bodyBytes == 0 || (isBatch && bodyBytes > mostBodyBytes)) {
+            throw new RequestException(
+                    ResponseCode.SYSTEM_ERROR,
+                    "the body has " + bodyBytes + " bytes (expected: 1 to " + mostBodyBytes + ")");
+        }
+        if (bodyBytes > mostBodyBytes) {
             throw illegal();
         }
     }

@@ -102,6 +102,6 @@ public final class Messaging {
 
     /** {@return a response with all its fields at once, for the requests that come most often} */
     static Frame response(ResponseCode code, String remark, Map<String, String> fields, ByteBuffer body) {
-        return new Frame(code.number(), 0, 0, false, remark, fields, body);
+        return new Frame(code.number(), 0, 0, remark, fields, body);
     }
 }

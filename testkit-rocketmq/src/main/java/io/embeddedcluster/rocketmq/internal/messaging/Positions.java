@@ -22,7 +22,10 @@ final class Positions {
     }
 
     void addTo(Handlers handlers) {
-        handlers.answer(RequestCode.GET_MIN_OFFSET, request -> Frame.success().with("offset", 0));
+        handlers.answer(RequestCode.GET_MIN_OFFSET, request -> {
+            queueOf(request); // Refuses a request without a queue.
+            return Frame.success().with("offset", 0);
+        });
         handlers.answer(
                 RequestCode.GET_MAX_OFFSET,
                 request -> Frame.success().with("offset", broker.maxOffset(queueOf(request))));

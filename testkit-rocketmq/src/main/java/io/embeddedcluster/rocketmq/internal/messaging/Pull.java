@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * What a consumer asks of one queue.
  *
- * @param tagCodes the hash codes of the tags that the group wants, or none for all messages. The client compares the tags themselves
+ * @param wantsTag whether the group wants a tag with this hash code. The client compares the tags themselves
  */
-record Pull(Exchange exchange, String group, QueueName queue, long offset, int mostMessages, Set<Integer> tagCodes) {
+record Pull(Exchange exchange, String group, QueueName queue, long offset, int mostMessages, IntPredicate wantsTag) {
 
     private static final int MOST_MESSAGES = 32;
     private static final int MOST_BYTES = 256 << 10;
@@ -58,15 +58,14 @@ record Pull(Exchange exchange, String group, QueueName queue, long offset, int m
         long sizeBytes = 0;
         long next = offset;
         int most = Math.max(1, Math.min(mostMessages, MOST_MESSAGES));
-        for (; next < Math.min(maxOffset, offset + MOST_EXAMINED) && found.size() < most; next++) {
+        long endOffset = Math.min(maxOffset, offset + Math.max(MOST_EXAMINED, mostMessages));
+        for (; next < endOffset && found.size() < most; next++) {
             StoredMessage stored = broker.store().message(queue, next);
             ByteBuffer record = broker.store().read(stored.logOffset(), 0);
             if (!found.isEmpty() && sizeBytes + record.remaining() > MOST_BYTES) {
                 break;
             }
-            if (tagCodes.isEmpty()
-                    || tagCodes.contains(
-                            stored.message().property(MessageProperties.TAG).hashCode())) {
+            if (wantsTag.test(stored.message().property(MessageProperties.TAG).hashCode())) {
                 found.add(stored);
                 records.add(record);
                 sizeBytes += record.remaining();

@@ -49,7 +49,7 @@ final class Pulls {
                 queue,
                 request.longField("queueOffset"),
                 request.intField("maxMsgNums"),
-                rules.tagCodes(queue.topic()));
+                rules.tagFilter(queue.topic()));
         if ((flags & COMMITS_OFFSET) != 0) {
             groups.offsets().commit(group, queue, request.longField("commitOffset"));
         }

@@ -13,6 +13,7 @@ import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Stores a message that a consumer has failed on: after a delay in the retry topic of its group, or at last as a dead letter. */
 final class Retries {
@@ -62,10 +63,9 @@ final class Retries {
     }
 
     /** Decides about a message that a consumer sends to its retry topic itself. A group with locks is orderly, and has done its retries. */
-    Message deadIfExhausted(Message message, int mostRetries) {
+    Message deadIfExhausted(Message message, OptionalInt mostRetries) {
         String group = message.topic().substring(SystemTopics.RETRY_PREFIX.length());
-        int ofGroup = retriesOf(group);
-        boolean isExhausted = message.reconsumeTimes() > (mostRetries < 0 ? ofGroup : mostRetries);
+        boolean isExhausted = message.reconsumeTimes() > mostRetries.orElse(retriesOf(group));
         return isExhausted || groups.locks().isAnyHeldBy(group)
                 ? dead(message, group).with(MessageProperties.DELAY_LEVEL, "-1")
                 : message;

@@ -13,14 +13,15 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * A send in any of its three forms. The first form has long names for its fields, and the others have one letter for each.
  *
- * @param mostRetries negative if the setting of the consumer group counts
+ * @param mostRetries empty if the setting of the consumer group counts
  * @param message what the header says; the body of a batch has the real messages
  */
-record SendRequest(Message message, boolean isBatch, String patternTopic, int newQueueCount, int mostRetries) {
+record SendRequest(Message message, boolean isBatch, String patternTopic, int newQueueCount, OptionalInt mostRetries) {
 
     /** Each message of a batch begins with three numbers that the broker does not need. */
     private static final int UNUSED_BYTES = 12;
@@ -39,12 +40,13 @@ record SendRequest(Message message, boolean isBatch, String patternTopic, int ne
                 0,
                 MessageProperties.parse(frame.field(isLong ? "properties" : "i", "")),
                 frame.body());
+        String limit = isLong ? "maxReconsumeTimes" : "l";
         return new SendRequest(
                 message,
                 Boolean.parseBoolean(frame.field(isLong ? "batch" : "m", "false")),
                 frame.field(isLong ? "defaultTopic" : "c"),
                 frame.intField(isLong ? "defaultTopicQueueNums" : "d"),
-                frame.intField(isLong ? "maxReconsumeTimes" : "l", -1));
+                frame.fields().containsKey(limit) ? OptionalInt.of(frame.intField(limit)) : OptionalInt.empty());
     }
 
     /** A client in a simulation has no port. */

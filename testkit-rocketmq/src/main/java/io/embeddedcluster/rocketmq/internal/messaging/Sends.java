@@ -116,7 +116,7 @@ final class Sends {
     private List<StoredMessage> store(SendRequest request, List<Message> sent, int queueId) {
         String topic = request.message().topic();
         boolean isRetry = topic.startsWith(SystemTopics.RETRY_PREFIX);
-        appender.checkSize(request.message().body());
+        appender.checkSize(request.message().body().remaining(), request.isBatch());
         if (request.isBatch()) {
             if (isRetry) {
                 throw new RequestException(
@@ -140,6 +140,7 @@ final class Sends {
                     "the testkit cannot cancel a timer: remove the property TIMER_DEL_UNIQKEY");
         }
         return message.changed(properties -> {
+            properties.remove("POP_CK");
             properties.putAll(REGION);
             properties.put("CLUSTER", Layout.CLUSTER_NAME);
             properties.computeIfAbsent(

@@ -85,8 +85,9 @@ final class Transactions {
         boolean isAnswer = Boolean.parseBoolean(request.field("fromTransactionCheck", "false"));
         if (!isAnswer
                 && message.properties().containsKey(IMMUNITY_SECONDS)
-                && ageMillis(message) > immunityMillis(message)) {
-            return Frame.response(ResponseCode.ILLEGAL_OPERATION);
+                && ageMillis(message)
+                        > Math.max(immunityMillis(message), broker.config().intValue("transactionTimeOut"))) {
+            return Frame.response(ResponseCode.ILLEGAL_OPERATION).withRemark(Frame.LEFT_OVER_REMARK);
         }
         if (decision == COMMIT) {
             delays.append(message.released()
@@ -96,7 +97,7 @@ final class Transactions {
         close(half);
         broker.tell(new BrokerEvent.TransactionEnded(
                 half, decision == COMMIT ? BrokerEvent.Outcome.COMMITTED : BrokerEvent.Outcome.ROLLED_BACK));
-        return Frame.success();
+        return Frame.success().withRemark(decision == COMMIT ? "" : Frame.LEFT_OVER_REMARK);
     }
 
     private StoredMessage halfOf(Frame request) {
@@ -165,7 +166,11 @@ final class Transactions {
 
     private Frame question(StoredMessage half) {
         StoredMessage shown = new StoredMessage(
-                half.message().released(), half.queueOffset(), half.logOffset(), half.storeMillis(), half.storeHost());
+                half.message().released().with(MessageProperties.WAIT, "false"),
+                half.queueOffset(),
+                half.logOffset(),
+                half.storeMillis(),
+                half.storeHost());
         return Frame.oneWay(RequestCode.CHECK_TRANSACTION_STATE)
                 .with("topic", SystemTopics.HALF)
                 .with("bname", broker.group())

@@ -40,6 +40,6 @@ record Registration(String group, String address, long brokerId, long epoch, Lis
 
     Frame frame(int number) {
         ByteBuffer body = Json.write(this);
-        return new Frame(0, number, 0, true, "", Map.of(CHECKSUM, String.valueOf(body.hashCode())), body);
+        return new Frame(0, number, 0, "", Map.of(CHECKSUM, String.valueOf(body.hashCode())), body);
     }
 }

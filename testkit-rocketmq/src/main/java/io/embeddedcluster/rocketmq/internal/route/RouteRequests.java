@@ -25,7 +25,7 @@ public final class RouteRequests {
 
     /** Adds the handlers. */
     public void addTo(Handlers handlers) {
-        handlers.answer(RequestCode.GET_ROUTEINFO_BY_TOPIC, request -> route(request.field("topic")));
+        handlers.answer(RequestCode.GET_ROUTEINFO_BY_TOPIC, request -> route(request.field("topic", "")));
         handlers.answer(RequestCode.GET_BROKER_CLUSTER_INFO, request -> cluster());
         handlers.answer(
                 RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER,

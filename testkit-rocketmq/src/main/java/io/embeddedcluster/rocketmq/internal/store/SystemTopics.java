@@ -1,5 +1,7 @@
 package io.embeddedcluster.rocketmq.internal.store;
 
+import java.util.Set;
+
 /** The topics that a broker keeps for its own work. */
 public final class SystemTopics {
 
@@ -30,6 +32,9 @@ public final class SystemTopics {
     /** The name of a consumer group after this prefix is the topic of its dead letters. */
     public static final String DEAD_LETTER_PREFIX = "%DLQ%";
 
+    private static final Set<String> RESERVED =
+            Set.of(SCHEDULE, TIMER, DELAY_MARKS, HALF, HALF_MARKS, GIVEN_UP, "SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT");
+
     private SystemTopics() {}
 
     /** {@return whether the messages of this topic wait to go to another topic} */
@@ -39,6 +44,6 @@ public final class SystemTopics {
 
     /** {@return whether only the broker may write to this topic} */
     public static boolean isReserved(String topic) {
-        return holdsBack(topic) || topic.equals(DELAY_MARKS) || topic.equals(HALF_MARKS) || topic.equals(GIVEN_UP);
+        return RESERVED.contains(topic);
     }
 }

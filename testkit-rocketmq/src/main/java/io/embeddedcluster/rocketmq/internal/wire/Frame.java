@@ -9,12 +9,13 @@ import java.util.Map;
  *
  * @param code the number of a {@link RequestCode} or {@link ResponseCode}
  * @param opaque joins a response to its request
- * @param isBinary whether the header is binary, and not JSON
  * @param remark explains a result, or is empty
  * @param fields must not be modified
  */
-public record Frame(
-        int code, int opaque, int flags, boolean isBinary, String remark, Map<String, String> fields, ByteBuffer body) {
+public record Frame(int code, int opaque, int flags, String remark, Map<String, String> fields, ByteBuffer body) {
+
+    /** Observed: 5.5.0 has this remark in some responses that do have a code. */
+    public static final String LEFT_OVER_REMARK = "not set any response code";
 
     private static final int RESPONSE = 1;
     private static final int ONE_WAY = 2;
@@ -22,7 +23,7 @@ public record Frame(
 
     /** {@return a response without fields} */
     public static Frame response(ResponseCode code) {
-        return new Frame(code.number(), 0, RESPONSE, false, "", Map.of(), EMPTY);
+        return new Frame(code.number(), 0, RESPONSE, "", Map.of(), EMPTY);
     }
 
     /** {@return the response {@code SUCCESS} without fields} */
@@ -32,29 +33,29 @@ public record Frame(
 
     /** {@return a request without fields that gets no response} */
     public static Frame oneWay(RequestCode code) {
-        return new Frame(code.number(), 0, ONE_WAY, false, "", Map.of(), EMPTY);
+        return new Frame(code.number(), 0, ONE_WAY, "", Map.of(), EMPTY);
     }
 
     /** {@return this frame with one more field} */
     public Frame with(String name, Object value) {
         Map<String, String> more = new LinkedHashMap<>(fields);
         more.put(name, value.toString());
-        return new Frame(code, opaque, flags, isBinary, remark, more, body);
+        return new Frame(code, opaque, flags, remark, more, body);
     }
 
     /** {@return this response with another result} */
     public Frame withCode(ResponseCode result) {
-        return new Frame(result.number(), opaque, flags, isBinary, remark, fields, body);
+        return new Frame(result.number(), opaque, flags, remark, fields, body);
     }
 
     /** {@return this frame with another remark} */
     public Frame withRemark(String text) {
-        return new Frame(code, opaque, flags, isBinary, text, fields, body);
+        return new Frame(code, opaque, flags, text, fields, body);
     }
 
     /** {@return this frame with another body} */
     public Frame withBody(ByteBuffer bytes) {
-        return new Frame(code, opaque, flags, isBinary, remark, fields, bytes);
+        return new Frame(code, opaque, flags, remark, fields, bytes);
     }
 
     /** {@return this frame with a body in JSON} The value consists of records, maps, lists, strings and numbers. */
@@ -64,7 +65,7 @@ public record Frame(
 
     /** {@return this frame as the response to a request} */
     public Frame answering(Frame request) {
-        return new Frame(code, request.opaque, RESPONSE, request.isBinary, remark, fields, body);
+        return new Frame(code, request.opaque, RESPONSE, remark, fields, body);
     }
 
     /** {@return a view of the body, with a position of its own} */
@@ -130,12 +131,12 @@ public record Frame(
                 ResponseCode.SYSTEM_ERROR, "the custom field <" + name + "> is no valid number: " + field(name));
     }
 
-    /** {@return the bytes of this frame, in pieces} */
+    /** {@return the bytes of this frame, in pieces} As in RocketMQ, the header is JSON, whatever form the request had. */
     public ByteBuffer[] encode() {
-        byte[] header = isBinary ? BinaryHeader.write(this) : JsonHeader.write(this);
+        byte[] header = JsonHeader.write(this);
         ByteBuffer start = ByteBuffer.allocate(2 * Integer.BYTES + header.length)
                 .putInt(Integer.BYTES + header.length + body.remaining())
-                .putInt((isBinary ? 1 << 24 : 0) | header.length)
+                .putInt(header.length)
                 .put(header)
                 .flip();
         return body.hasRemaining() ? new ByteBuffer[] {start, body()} : new ByteBuffer[] {start};

@@ -16,7 +16,7 @@ import java.util.Map;
 final class JsonHeader {
 
     /** The number by which RocketMQ 5.5.0 names its version. */
-    static final int VERSION = 513;
+    private static final int VERSION = 513;
 
     private JsonHeader() {}
 
@@ -40,7 +40,10 @@ final class JsonHeader {
             }
         }
         json.endObject();
-        return new Frame(code, opaque, flags, false, remark, fields, body);
+        if (json.peek() != JsonToken.END_DOCUMENT) {
+            throw new IOException("text follows the object");
+        }
+        return new Frame(code, opaque, flags, remark, fields, body);
     }
 
     /** The clients of some languages write numbers and booleans without quotes. */

@@ -24,8 +24,6 @@ public enum ResponseCode {
     SUBSCRIPTION_NOT_LATEST(25),
     SUBSCRIPTION_GROUP_NOT_EXIST(26),
     INVALID_PARAMETER(29),
-    CONSUMER_NOT_ONLINE(206),
-    FLOW_CONTROL(215),
     ILLEGAL_OPERATION(604);
 
     private final int number;
