@@ -828,6 +828,7 @@
         <module>verification/testkit-frameworks-micronaut</module>
         <module>verification/testkit-real-kafka</module>
         <module>verification/testkit-real-kraft</module>
+        <module>verification/testkit-real-rocketmq</module>
         <module>verification/testkit-parity</module>
         <module>verification/testkit-published</module>
         <module>verification/testkit-benchmarks</module>
