@@ -109,6 +109,17 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-rocketmq</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-real-rocketmq</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

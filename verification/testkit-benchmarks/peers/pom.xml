@@ -29,6 +29,8 @@
     <module>testkit-jms.xml</module>
     <module>artemis.xml</module>
     <module>activemq.xml</module>
+    <module>testkit-rocketmq.xml</module>
+    <module>rocketmq.xml</module>
   </modules>
 
   <properties>

@@ -51,6 +51,7 @@ final class FreshJvm {
             command.addAll(List.of(
                     "-Djava.io.tmpdir=" + directory,
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                    "-Drocketmq.namesrv.domain=127.0.0.1",
                     "-classpath",
                     classes + File.pathSeparator + Files.readString(peers.resolve("peer-" + peer.classPath() + ".txt")),
                     FreshJvm.class.getName(),

@@ -55,7 +55,9 @@ final class Plot {
             case KAFKA -> line.title();
             case ZOOKEEPER -> "ensemble: " + line.title();
             case REDIS -> "Redis: " + line.title();
-            case AMQP, JMS -> "RabbitMQ: " + line.title();
+            case AMQP -> "RabbitMQ: " + line.title();
+            case JMS -> "JMS: " + line.title();
+            case ROCKETMQ -> "RocketMQ: " + line.title();
         };
     }
 

@@ -10,6 +10,7 @@ enum Table {
     SHARE,
     RABBITMQ,
     JMS,
+    ROCKETMQ,
     EXPLORATION;
 
     /** {@return the table that shows this measurement} */
@@ -23,6 +24,7 @@ enum Table {
         return switch (peer.size().protocol()) {
             case AMQP -> RABBITMQ;
             case JMS -> JMS;
+            case ROCKETMQ -> ROCKETMQ;
             default -> RESULTS;
         };
     }

@@ -28,7 +28,9 @@ public enum Peer {
     ARTEMIS("testkit, Artemis", "testkit-jms", Size.ARTEMIS),
     ARTEMIS_ALONE("Artemis alone", "artemis", Size.ARTEMIS),
     CLASSIC("testkit, ActiveMQ Classic", "testkit-jms", Size.CLASSIC),
-    CLASSIC_ALONE("ActiveMQ Classic alone", "activemq", Size.CLASSIC);
+    CLASSIC_ALONE("ActiveMQ Classic alone", "activemq", Size.CLASSIC),
+    ROCKETMQ("testkit, 1 + 1", "testkit-rocketmq", Size.ROCKETMQ),
+    ROCKETMQ_PROCESSES("RocketMQ 5.5 in 2 processes", "rocketmq", Size.ROCKETMQ);
 
     /** The protocol of the clients. */
     public enum Protocol {
@@ -36,7 +38,8 @@ public enum Peer {
         ZOOKEEPER,
         REDIS,
         AMQP,
-        JMS
+        JMS,
+        ROCKETMQ
     }
 
     /** The kind and the number of servers. */
@@ -50,7 +53,8 @@ public enum Peer {
         THREE_NODES(Protocol.AMQP),
         ONE_NODE(Protocol.AMQP),
         ARTEMIS(Protocol.JMS),
-        CLASSIC(Protocol.JMS);
+        CLASSIC(Protocol.JMS),
+        ROCKETMQ(Protocol.ROCKETMQ);
 
         private final Protocol protocol;
 
@@ -123,7 +127,8 @@ public enum Peer {
                 || this == REDIS_PROCESSES
                 || this == REDIS_PROCESS
                 || this == RABBIT_PROCESSES
-                || this == RABBIT_PROCESS;
+                || this == RABBIT_PROCESS
+                || this == ROCKETMQ_PROCESSES;
     }
 
     /** {@return the number of replicas of each partition} */
@@ -157,6 +162,8 @@ public enum Peer {
             case ARTEMIS_ALONE -> ArtemisAlone.start();
             case CLASSIC -> TestkitJms.start(false);
             case CLASSIC_ALONE -> ClassicAlone.start();
+            case ROCKETMQ -> TestkitRocketMq.start();
+            case ROCKETMQ_PROCESSES -> RocketMqProcesses.start();
         };
     }
 

@@ -13,6 +13,7 @@ public enum Row {
     FIRST_SET,
     FIRST_CONFIRM,
     FIRST_START,
+    FIRST_MESSAGE,
     PROGRAM,
     START,
     FAILOVER,
@@ -47,6 +48,7 @@ public enum Row {
     RATES_QUORUM,
     MILLION_CLASSIC,
     MILLION_QUORUM,
+    SENDS,
     FAILOVER_OF_1000,
     PARTITIONS_10000;
 
@@ -66,10 +68,16 @@ public enum Row {
             return this == START;
         }
         Size size = peer.size();
+        if (size == Size.ROCKETMQ) {
+            return this == FIRST_MESSAGE || this == SENDS;
+        }
         return switch (this) {
             case START -> true;
+            case FIRST_MESSAGE, SENDS -> false;
             case FIRST_START -> size.protocol() == Peer.Protocol.JMS;
-            case IDLE, FOOTPRINT, CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
+            case CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
+            // With JMS, these rows would take two minutes to measure the same broker twice.
+            case IDLE, FOOTPRINT -> !peer.hasProcesses() && size.protocol() != Peer.Protocol.JMS;
             case PROGRAM, HISTORY, EXPLORED_RUN -> peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
@@ -122,6 +130,8 @@ public enum Row {
             case FIRST_SET -> new FirstSet();
             case FIRST_CONFIRM -> new FirstConfirm();
             case FIRST_START -> new FirstStart();
+            case FIRST_MESSAGE -> new FirstMessage();
+            case SENDS -> new Sends();
             case PROGRAM -> new ProgramStart();
             case START -> new StartAndClose();
             case FAILOVER -> new Failover();

@@ -1,0 +1,4 @@
+<!-- Without this file, RocketMQ's classes write logs into the home of the user. -->
+<configuration>
+  <root level="off"/>
+</configuration>
