@@ -407,8 +407,11 @@ class ExploreTestTest {
                     HostAndPort.from(redis.addresses()),
                     DefaultJedisClientConfig.builder().socketTimeoutMillis(0).build())) {
                 Pipeline pipeline = client.pipelined();
-                IntStream.range(0, 101_000).forEach(count -> pipeline.incr("count"));
-                assertThat(pipeline.syncAndReturnAll()).hasSize(101_000);
+                // One large batch would keep the event loop from the clusters of other tests.
+                for (int batch = 0; batch < 1_010; batch++) {
+                    IntStream.range(0, 100).forEach(count -> pipeline.incr("count"));
+                    assertThat(pipeline.syncAndReturnAll()).hasSize(100);
+                }
             }
         }
     }
