@@ -18,10 +18,14 @@ import org.apache.activemq.artemis.core.server.cluster.BackupManager;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 import org.apache.activemq.artemis.core.server.impl.FileLockNodeManager;
 import org.apache.activemq.artemis.spi.core.remoting.Acceptor;
+import org.apache.activemq.artemis.utils.FutureLatch;
 import org.apache.activemq.artemis.utils.collections.LinkedListIterator;
 
 /** The library's server. It holds no lock on a file, because Windows could not copy such a file. Threading: any thread. */
 final class ArtemisServer extends ActiveMQServerImpl {
+
+    /** The library's flush has the same limit. A broker that stops runs no further task. */
+    private static final long ARRIVAL_LIMIT_MILLIS = 10_000;
 
     private final StepPlugin steps;
 
@@ -49,12 +53,20 @@ final class ArtemisServer extends ActiveMQServerImpl {
         // A message can move meanwhile: from the schedule or a consumer into the queue, and from there to a consumer.
         addHeld.run();
         queue.getScheduledMessages().forEach(add);
-        queue.flushExecutor();
+        awaitArrivals(queue);
         try (LinkedListIterator<MessageReference> ready = queue.browserIterator()) {
             ready.forEachRemaining(add);
         }
         addHeld.run();
         return List.copyOf(byId.values());
+    }
+
+    /** A confirmed message enters its queue in a task. The library's flush alone does not wait for a task that has no thread yet. */
+    private static void awaitArrivals(Queue queue) {
+        FutureLatch earlierTasks = new FutureLatch();
+        queue.getExecutor().execute(earlierTasks);
+        earlierTasks.await(ARRIVAL_LIMIT_MILLIS);
+        queue.flushExecutor();
     }
 
     /** {@return the port at which the server serves clients now} */
