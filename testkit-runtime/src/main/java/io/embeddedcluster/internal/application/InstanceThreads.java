@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.application;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The threads of one start of an instance. A thread joins the group of the thread that creates it. Threading: any thread. */
 final class InstanceThreads extends ThreadGroup {
+
+    /** These threads serve the whole JVM. Logback's writer ends at an interrupt, and all threads that log would then wait for ever. */
+    private static final List<String> SHARED = List.of("embedded-cluster", "AsyncAppender-Worker");
 
     /** The JVM can keep a group for ever, so this field must not keep the world after the end of the instance. */
     private volatile @Nullable BiConsumer<Thread, Throwable> whenDied;
@@ -66,11 +70,11 @@ final class InstanceThreads extends ThreadGroup {
         return Arrays.stream(threads, 0, enumerate(threads));
     }
 
-    /** Interrupts the threads, except those of shared pools that the instance happened to start. */
+    /** Interrupts the threads, except the shared threads that the instance happened to start. */
     void interruptOwn() {
         threads()
                 .filter(thread -> !(thread instanceof ForkJoinWorkerThread)
-                        && !thread.getName().startsWith("embedded-cluster"))
+                        && SHARED.stream().noneMatch(thread.getName()::startsWith))
                 .forEach(Thread::interrupt);
     }
 }
