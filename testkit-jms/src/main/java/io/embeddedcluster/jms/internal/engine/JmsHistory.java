@@ -87,17 +87,7 @@ final class JmsHistory implements History, MessageSources, QueueCheck.Queues, Au
 
     private List<Finding> ofMessages() {
         CauseSearch search = new CauseSearch(engine.journal().entries(), CAUSES, Set.of());
-        return ledger.findings().stream()
-                .map(each -> new Finding(
-                        each.name(),
-                        each.status(),
-                        each.story(),
-                        each.subject(),
-                        each.client(),
-                        each.beginMicros(),
-                        each.endMicros(),
-                        search.of(each.story(), each.beginMicros(), each.endMicros())))
-                .toList();
+        return ledger.findings().stream().map(search::explain).toList();
     }
 
     CheckResult checkMessages() {
