@@ -34,19 +34,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Clients must neither write into the home of the user nor ask an outside host for a name server. -->
-          <systemPropertyVariables>
-            <rocketmq.log.root>${project.build.directory}/client-logs</rocketmq.log.root>
-            <rocketmq.client.logRoot>${project.build.directory}/client-logs</rocketmq.client.logRoot>
-            <rocketmq.client.localOffsetStoreDir>${project.build.directory}/client-offsets</rocketmq.client.localOffsetStoreDir>
-            <rocketmq.namesrv.domain>127.0.0.1</rocketmq.namesrv.domain>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <artifactSet>

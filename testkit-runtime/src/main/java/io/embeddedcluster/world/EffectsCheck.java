@@ -45,7 +45,7 @@ public interface EffectsCheck<T> {
 
     /**
      * Checks that messages have had their first effects in the order in which they were stored: the records with the same key in one partition, or
-     * all messages of one queue. Effects may be missing or repeated.
+     * all messages of one queue. With RocketMQ, these are the messages with equal keys, or else of one queue. Effects may be missing or repeated.
      */
     CheckResult inOrderPerKey(String source, String... moreSources);
 }

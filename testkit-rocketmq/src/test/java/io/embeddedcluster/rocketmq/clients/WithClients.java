@@ -39,8 +39,6 @@ abstract class WithClients {
             .groups(1)
             .replicasPerGroup(1)
             .topic(ORDERS, 4)
-            // A consumer would find a new retry topic only at its next rebalance, after 20 seconds.
-            .topic("%RETRY%" + GROUP, 1)
             .topic("%DLQ%" + GROUP, 1)
             .config("messageDelayLevel", "1s 1s 100ms")
             .config("transactionTimeOut", "200")

@@ -46,6 +46,10 @@ public final class TopicRequests {
                 || name.equals(broker.group())) {
             throw invalid("The topic[" + name + "] is conflict with system topic.");
         }
+        if (request.field("order", "").equals("true")
+                || !request.field("attributes", "").isEmpty()) {
+            throw invalid("the testkit has no topics with attributes or with the flag order; leave both out");
+        }
         broker.topics()
                 .put(new TopicConfig(
                         name,

@@ -57,13 +57,6 @@ public final class Topics implements Copied {
         return topic;
     }
 
-    /** Deletes a topic, if it exists. */
-    public void remove(String name) {
-        if (byName.remove(name) != null) {
-            changed();
-        }
-    }
-
     /** Runs the listener after each change. */
     public void onChange(Runnable listener) {
         listeners.add(listener);

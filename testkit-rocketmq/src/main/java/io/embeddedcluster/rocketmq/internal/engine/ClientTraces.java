@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** What the clients have last asked and learned. It shows whether their timers have let them catch up with a fault. Threading: any thread. */
 public final class ClientTraces implements ClusterObserver {
 
-    /** The last pull of a queue. The member is empty if the client has sent no heartbeat on its connection. */
+    /** The last pull of a queue. The member is empty if the broker waits for the client's next heartbeat. */
     public record Puller(String peer, String member) {}
 
     /** The addresses of the masters in the last route that a client has got. */
@@ -58,12 +58,20 @@ public final class ClientTraces implements ClusterObserver {
             pullers.entrySet()
                     .removeIf(pull -> pull.getKey().consumerGroup().equals(request.clientId())
                             && pull.getValue().member().equals(fields.get("clientID")));
+        } else if (request.api().equals("UNLOCK")) {
+            pullers.values().removeIf(new Puller(request.peer(), request.member())::equals);
         }
     }
 
     private void noteAnswer(EdgeRequest request, Frame response) {
         if (request.api().equals("SEND")) {
             receiptCounts.merge(request.peer(), 1L, Long::sum);
+        } else if (response.code() == ResponseCode.SUBSCRIPTION_NOT_LATEST.number()) {
+            pullers.replaceAll((lane, puller) -> puller.peer().equals(request.peer())
+                            && request.named(EdgeRequests.TOPIC)
+                                    .contains(lane.queue().topic())
+                    ? new Puller(puller.peer(), "")
+                    : puller);
         } else if (request.api().equals(RequestCode.GET_CONSUMER_LIST_BY_GROUP.kind())) {
             rebalanceCounts.merge(request.member(), 1L, Long::sum);
         } else if (request.api().equals("ROUTE") && response.code() == ResponseCode.SUCCESS.number()) {
@@ -71,7 +79,7 @@ public final class ClientTraces implements ClusterObserver {
         }
     }
 
-    /** {@return the last pull of each queue, unless its consumer has said goodbye} */
+    /** {@return the last pull of each queue, unless its consumer has said goodbye or has unlocked queues} */
     public Map<Lane, Puller> pullers() {
         return Map.copyOf(pullers);
     }
@@ -89,6 +97,11 @@ public final class ClientTraces implements ClusterObserver {
                         Json.read(route.getValue().body()).objects("brokerDatas").stream()
                                 .map(group -> group.object("brokerAddrs").string("0", ""))
                                 .collect(Collectors.toSet())));
+    }
+
+    /** {@return whether any consumer has asked for its share of the queues} */
+    public boolean hasRebalanced() {
+        return !rebalanceCounts.isEmpty();
     }
 
     /** {@return how often a consumer has learned the members of its group} */

@@ -10,9 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The committed offsets of consumer groups. They reach the disk only from time to time, so a crash takes them back. */
 public final class ConsumerOffsets implements Copied {
@@ -62,14 +59,6 @@ public final class ConsumerOffsets implements Copied {
     /** {@return the committed offset, or -1} */
     public long find(String group, QueueName queue) {
         return offsets.getOrDefault(new Place(group, queue), -1L);
-    }
-
-    /** {@return the topics in which the group has committed an offset} */
-    public SortedSet<String> topicsOf(String group) {
-        return offsets.keySet().stream()
-                .filter(place -> place.group().equals(group))
-                .map(place -> place.queue().topic())
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override

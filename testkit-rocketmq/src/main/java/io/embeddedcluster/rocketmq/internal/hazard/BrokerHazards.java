@@ -48,6 +48,7 @@ record BrokerHazards(RocketMqEngine engine, FaultInjector faults, List<ClusterNo
                                 2,
                                 "other consumers joined each RocketMQ group, took its queues, and left again",
                                 Hazard.anyOf(Hazard.EFFECT))
+                        .onlyAt(effect -> engine.clients().hasRebalanced())
                         .does(this::rebalance)
                         .with(Hazard.Trait.NEEDS_NO_RECONNECT)));
         if (engine.plan().layout().hasController()) {

@@ -12,7 +12,6 @@ import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.rocketmq.internal.check.MessageLedger;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.node.NameServerNode;
-import io.embeddedcluster.rocketmq.internal.route.RouteTranslator;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

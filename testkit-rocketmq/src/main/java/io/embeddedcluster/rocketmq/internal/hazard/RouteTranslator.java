@@ -1,4 +1,4 @@
-package io.embeddedcluster.rocketmq.internal.route;
+package io.embeddedcluster.rocketmq.internal.hazard;
 
 import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.host.live.TranslatedPort;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Replaces the ports of brokers in the responses of a name server, on one connection. */
-public final class RouteTranslator implements TranslatedPort.Translator {
+final class RouteTranslator implements TranslatedPort.Translator {
 
     private static final Pattern PORT = Pattern.compile("(?<=\"127\\.0\\.0\\.1:)\\d+(?=\")");
 
@@ -21,7 +21,7 @@ public final class RouteTranslator implements TranslatedPort.Translator {
     private final FrameReader reader = new FrameReader();
 
     /** Makes a translator that knows, for the port of each broker, the port that the client must use. */
-    public RouteTranslator(Map<String, String> otherPorts) {
+    RouteTranslator(Map<String, String> otherPorts) {
         this.otherPorts = Map.copyOf(otherPorts);
     }
 

@@ -1,0 +1,67 @@
+package io.embeddedcluster.rocketmq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.rocketmq.junit.EmbeddedRocketMq;
+import java.time.Duration;
+import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.message.Message;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An exploration must not blame the application while its client library waits for a timer. */
+@Tag("slow")
+class LaggingClientTest {
+
+    @Test
+    @EmbeddedRocketMq(replicasPerGroup = 2, topics = "orders")
+    void producerLagsUntilItHasAskedForTheRouteAgain(RocketMqCluster rocket) throws Exception {
+        Production production = ClusterParts.of(rocket).production();
+        DefaultMQProducer shop = new DefaultMQProducer("shop");
+        shop.setNamesrvAddr(rocket.nameServerAddress());
+        shop.setPollNameServerInterval(100);
+        shop.start();
+        try {
+            shop.send(new Message("orders", new byte[1]), 30_000);
+            assertThat(production.hasLaggingClient()).isFalse();
+
+            Fault latePoll = rocket.faults()
+                    .on(rocket.nameServers().get(0))
+                    .request(RocketMqRequest.ROUTE)
+                    .answer(RocketMqResult.SYSTEM_BUSY);
+            rocket.masterOf("broker-a").kill();
+            rocket.slavesOf("broker-a").forEach(ClusterNode::start);
+            rocket.await().isRecovered();
+            rocket.await().until("the producer has asked in vain", () -> latePoll.timesFired() > 0);
+            assertThat(production.hasLaggingClient()).isTrue();
+
+            latePoll.close();
+            rocket.await().until("the producer has caught up", () -> !production.hasLaggingClient());
+        } finally {
+            shop.shutdown();
+        }
+    }
+
+    @Test
+    @EmbeddedRocketMq(topics = "orders")
+    void consumerLagsUntilItPullsAgain(RocketMqCluster rocket, DefaultLitePullConsumer shipper) throws Exception {
+        Production production = ClusterParts.of(rocket).production();
+        shipper.subscribe("orders", "*");
+        shipper.start();
+        rocket.await().until("the consumer pulls", () -> production.isDrained().orElse(false));
+        assertThat(rocket.consumerCount(shipper.getConsumerGroup())).isOne();
+
+        Fault outage = rocket.faults().outage();
+        rocket.await().until("the consumer lags", production::hasLaggingClient);
+        outage.close();
+
+        rocket.await()
+                .atMost(Duration.ofMinutes(1))
+                .until("the consumer has caught up", () -> !production.hasLaggingClient());
+    }
+}
