@@ -61,6 +61,7 @@
     <amqp.client.version>5.38.0</amqp.client.version>
     <qpid.jms.version>2.7.0</qpid.jms.version>
     <rocketmq.client.version>5.5.0</rocketmq.client.version>
+    <grpc.version>1.53.0</grpc.version>
     <jeromq.version>0.6.0</jeromq.version>
     <!-- The brokers that testkit-jms brings, and the clients of our own tests. -->
     <artemis.version>2.57.0</artemis.version>
@@ -318,6 +319,17 @@
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
+      <!-- rocketmq-client brings ranges of these versions, for which Maven would ask each repository that a POM names. -->
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-api</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-core</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -523,6 +535,11 @@
             <systemPropertyVariables>
               <!-- A buffer that is not released is reported, on the log, with where it was touched; CI looks for it. -->
               <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
+              <!-- RocketMQ's clients must neither write into the home of the user nor ask an outside host for a name server. -->
+              <rocketmq.log.root>${project.build.directory}/client-logs</rocketmq.log.root>
+              <rocketmq.client.logRoot>${project.build.directory}/client-logs</rocketmq.client.logRoot>
+              <rocketmq.client.localOffsetStoreDir>${project.build.directory}/client-offsets</rocketmq.client.localOffsetStoreDir>
+              <rocketmq.namesrv.domain>127.0.0.1</rocketmq.namesrv.domain>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <properties>
@@ -826,6 +843,7 @@
       <modules>
         <module>verification/testkit-frameworks</module>
         <module>verification/testkit-frameworks-micronaut</module>
+        <module>verification/testkit-frameworks-rocketmq</module>
         <module>verification/testkit-real-kafka</module>
         <module>verification/testkit-real-kraft</module>
         <module>verification/testkit-real-rocketmq</module>

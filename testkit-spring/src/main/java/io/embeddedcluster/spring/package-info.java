@@ -6,8 +6,8 @@
  * test classes. Spring Boot connects the application through {@code KafkaConnectionDetails}, which overrides its properties. Other clients
  * can get their addresses from the {@link io.embeddedcluster.Cluster} bean, for example in a {@code DynamicPropertyRegistrar}.
  *
- * <p>With their modules, {@code @EmbeddedRedis}, {@code @EmbeddedRabbit} and {@code @EmbeddedJms} do the same for Spring Data Redis, Spring AMQP and
- * Spring JMS.
+ * <p>With their modules, {@code @EmbeddedRedis}, {@code @EmbeddedRabbit}, {@code @EmbeddedJms} and {@code @EmbeddedRocketMq} do the same for Spring
+ * Data Redis, Spring AMQP, Spring JMS and RocketMQ's starter.
  *
  * <p>If classes share a context, each class finds all nodes running and no fault in force. Topics and records of earlier classes are still
  * there. {@code embeddedcluster.seed} works only as a system property.
