@@ -84,6 +84,17 @@
     </dependency>
     <dependency>
       <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-rocketmq</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.rocketmq</groupId>
+      <artifactId>rocketmq-client</artifactId>
+      <version>${rocketmq.client.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-zeromq</artifactId>
       <scope>test</scope>
     </dependency>

@@ -89,7 +89,7 @@ class CorpusTest {
     @ParameterizedTest
     @MethodSource("entries")
     void measurePrintedCodeOnRealServers(Class<?> entry) throws IOException {
-        assumeThat(entry.getPackageName()).doesNotMatch(".*(zookeeper|rabbitmq|jms|zeromq)");
+        assumeThat(entry.getPackageName()).doesNotMatch(".*(zookeeper|rabbitmq|jms|rocketmq|zeromq)");
         Map<String, String> code = Map.of(PlainRun.CODE, find(entry));
 
         REAL_ENGINES.forEach(System::setProperty);
