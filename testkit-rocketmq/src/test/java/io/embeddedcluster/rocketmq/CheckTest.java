@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the check says about each way to lose, double or reorder a message. */
+/** The result of the check for each way to lose, double or reorder a message. */
 class CheckTest {
 
     private static final String NEVER = "3600000";

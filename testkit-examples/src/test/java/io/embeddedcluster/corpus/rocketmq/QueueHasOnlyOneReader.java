@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 
 /**
- * The shipper believes that its group gets each order once, because each queue has one consumer. The twin stores a parcel only if its order has none.
+ * The shipper believes that its group gets each order once, because each queue has one consumer. The twin stores only the first parcel of an order.
  *
  * @see <a href="https://github.com/WeBankFinTech/DeFiBus/issues/46">WeBankFinTech/DeFiBus#46</a>
  */

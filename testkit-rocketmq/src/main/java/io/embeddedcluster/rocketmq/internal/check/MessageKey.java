@@ -6,7 +6,7 @@ import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import java.util.zip.CRC32;
 
 /**
- * What all copies of one message have in common. Each retry of a consumer is a message of its own.
+ * The facts that all copies of one message have in common. Each retry of a consumer is a message of its own.
  *
  * @param id the id that the application sees
  * @param checksum of the body, because an application can send one object again with another body

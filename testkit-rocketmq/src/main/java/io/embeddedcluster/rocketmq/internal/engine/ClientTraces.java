@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** What the clients have last asked and learned. It shows whether their timers have let them catch up with a fault. Threading: any thread. */
+/** The last pulls and routes of the clients. They show whether their timers have let them catch up with a fault. Threading: any thread. */
 public final class ClientTraces implements ClusterObserver {
 
     /** The last pull of a queue. The member is empty if the broker waits for the client's next heartbeat. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** The consumer groups of all masters, as explorations and schedules see and disturb them. */
 record ConsumerGroups(RocketMqEngine engine) {
 
-    /** What one master knows at one time. */
+    /** The knowledge of one master at one time. */
     private record View(
             String brokerGroup,
             Set<String> peers,
