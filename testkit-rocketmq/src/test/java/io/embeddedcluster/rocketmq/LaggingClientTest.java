@@ -47,8 +47,9 @@ class LaggingClientTest {
         }
     }
 
+    /** The client can come back with two connections. It then counts twice, and would leave half of several queues unread. */
     @Test
-    @EmbeddedRocketMq(topics = "orders")
+    @EmbeddedRocketMq(topics = "orders:1")
     void consumerLagsUntilItPullsAgain(RocketMqCluster rocket, DefaultLitePullConsumer shipper) throws Exception {
         Production production = ClusterParts.of(rocket).production();
         shipper.subscribe("orders", "*");

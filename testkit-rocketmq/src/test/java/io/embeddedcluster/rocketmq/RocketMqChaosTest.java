@@ -33,13 +33,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("comparison")
 class RocketMqChaosTest {
 
+    /** A client that connects again can leave a second connection open, which keeps half of the queues until it expires. */
+    private static final String SHORT_EXPIRY = "channelExpiredTimeout=5000";
+
     @ChaosTest(runs = 4, everyMillis = 100, shrinkSeconds = 0)
     @EmbeddedRocketMq(
             groups = 2,
             nameServers = 3,
             replicasPerGroup = 3,
             topics = "orders",
-            config = {"allAckInSyncStateSet=true", "minInSyncReplicas=2", "flushDiskType=SYNC_FLUSH"})
+            config = {"allAckInSyncStateSet=true", "minInSyncReplicas=2", "flushDiskType=SYNC_FLUSH", SHORT_EXPIRY})
     void synchronousGroupsLoseNoOrder(Storm storm, World world, DefaultMQProducer shop, DefaultMQPushConsumer shipper)
             throws Exception {
         shipsWhile(() -> storm.lastsFor(10), world, shop, shipper);
@@ -56,7 +59,7 @@ class RocketMqChaosTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ADD_MEMBER", "EXPEL_MEMBER"})
-    @EmbeddedRocketMq(topics = "orders")
+    @EmbeddedRocketMq(topics = "orders", config = SHORT_EXPIRY)
     void faultsOfAGroupLoseNoOrder(
             ApplicationFault kind,
             RocketMqCluster rocket,
