@@ -53,9 +53,7 @@ class FailoverSimulationTest {
             NodeName victim = master == null || random.nextInt(4) == 0
                     ? group.layout.brokers().get(random.nextInt(group.layout.replicasPerGroup()))
                     : master;
-            group.world.machine(victim).crash();
-            group.runFor(random.nextInt(1, 1_000));
-            group.boot(victim);
+            restart(group, victim, random);
             group.runFor(random.nextInt(1, 600));
         }
         assertThat(group.problems(group.acknowledged)).as("seed %d", seed).isEmpty();
@@ -100,7 +98,30 @@ class FailoverSimulationTest {
     private static List<String> brokenPromises(long seed, Predicate<String> hasBug) {
         SimulatedGroup group = storm(
                 group(seed, seed % 5 == 4 ? Map.of("inSyncReplicas", "2") : SimulatedGroup.SYNCHRONOUS, hasBug), false);
+        disturbRecoveries(group);
         return group.problems(group.promised);
+    }
+
+    /** While a broker comes back, a broker loses its way to the other brokers, and then dies. The controllers still hear it until then. */
+    private static void disturbRecoveries(SimulatedGroup group) {
+        RandomGenerator random = group.world.randoms().stream("recoveries");
+        for (int i = 0; i < FAULT_COUNT; i++) {
+            List<NodeName> others = new ArrayList<>(group.layout.brokers());
+            NodeName victim = others.remove(random.nextInt(others.size()));
+            restart(group, others.get(random.nextInt(others.size())), random);
+            group.runFor(random.nextInt(1, 100));
+            Split cut = Split.oneWay(group.world.fabric(), Set.of(victim), Set.copyOf(others));
+            group.runFor(random.nextInt(1, 200));
+            restart(group, victim, random);
+            cut.heal();
+            group.runFor(random.nextInt(1, 600));
+        }
+    }
+
+    private static void restart(SimulatedGroup group, NodeName node, RandomGenerator random) {
+        group.world.machine(node).crash();
+        group.runFor(random.nextInt(1, 1_000));
+        group.boot(node);
     }
 
     private static void keepsItsPromises(long seed) {
