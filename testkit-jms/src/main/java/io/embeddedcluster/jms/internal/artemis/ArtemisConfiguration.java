@@ -42,7 +42,10 @@ final class ArtemisConfiguration {
                     + "|acceptorConfigurations(?!\\.artemis\\.(extraP|p)arams\\.(?!host$|port$|ssl|protocols$)).*");
 
     private static final int JOURNAL_FILE_BYTES = 1 << 20;
-    private static final long PARTNER_TIME_TO_LIVE_MILLIS = 2_000;
+
+    /** Twice the lease of the lock. An isolated broker must lose the lock first, because it confirms new sends alone once it gives its backup up. */
+    private static final long PARTNER_TIME_TO_LIVE_MILLIS = 4_000;
+
     private static final long PARTNER_PING_MILLIS = 500;
     private static final long PARTNER_CALL_MILLIS = 5_000;
     private static final long PARTNER_RETRY_MILLIS = 100;
