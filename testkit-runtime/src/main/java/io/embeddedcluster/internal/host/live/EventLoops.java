@@ -15,12 +15,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loops that all clusters of this JVM share. All nodes of a cluster use the same event loop: a message between them then wakes no
- * other thread, which halves the time of an acknowledgement. Several clusters use the loops in turn. There is one loop per processor, but
- * at most {@value #MAX_LOOPS}, because the test itself also needs processors.
+ * The event loop of one cluster, or the event loops that all proxies of this JVM share. All nodes of a cluster use the same event loop: a message
+ * between them then wakes no other thread, which halves the time of an acknowledgement. No other cluster uses this loop, because a long task of
+ * the other cluster would hold the heartbeats back, and real servers would fail over. The proxies have one loop per processor, but at most
+ * {@value #MAX_LOOPS}.
  *
- * <p>The loops start with the first cluster and end with the last one. Otherwise their threads would keep the classes of finished tests in
- * memory. The threads are daemons, so that a cluster that is never closed does not keep the JVM alive.
+ * <p>The loops start with their first user and end with their last user. Otherwise their threads would keep the classes of finished tests in memory. The threads are daemons, so that a cluster that is never closed does not keep the JVM alive.
  *
  * <p>Threading: any thread except event loops.
  */
@@ -40,10 +40,10 @@ final class EventLoops {
 
     private final NioEventLoopGroup group;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
-    private int clusters;
+    private int userCount = 1;
 
-    private EventLoops() {
-        int count = Math.min(Runtime.getRuntime().availableProcessors(), MAX_LOOPS);
+    private EventLoops(int count) {
+        Descriptors.prepare();
         ThreadFactory factory = new DefaultThreadFactory("embedded-cluster-loop", true) {
             @Override
             protected Thread newThread(Runnable task, String name) {
@@ -57,28 +57,33 @@ final class EventLoops {
         });
     }
 
-    /** Registers one more user of the loops, which must call {@link #leave} at the end. */
+    /** Makes one loop for one user, which must call {@link #leave} at the end. */
+    static EventLoops own() {
+        return new EventLoops(1);
+    }
+
+    /** Registers one more user of the shared loops, which must call {@link #leave} at the end. */
     static EventLoops join() {
         synchronized (EventLoops.class) {
-            EventLoops loops = shared;
-            if (loops == null) {
-                Descriptors.prepare();
-                loops = new EventLoops();
-                shared = loops;
+            if (shared == null) {
+                shared = new EventLoops(Math.min(Runtime.getRuntime().availableProcessors(), MAX_LOOPS));
+            } else {
+                shared.userCount++;
             }
-            loops.clusters++;
-            return loops;
+            return shared;
         }
     }
 
-    /** Ends the loops if no other cluster uses them, and waits until this is done. */
+    /** Ends the loops if they have no other user, and waits until this is done. */
     void leave() {
         synchronized (EventLoops.class) {
-            clusters--;
-            if (clusters > 0) {
+            userCount--;
+            if (userCount > 0) {
                 return;
             }
-            shared = null;
+            if (equals(shared)) {
+                shared = null;
+            }
         }
         group.shutdownGracefully(0, END_TIMEOUT.toSeconds(), TimeUnit.SECONDS).awaitUninterruptibly();
         // Netty reports the end of a loop shortly before its thread ends. Some test suites look for threads that are

@@ -34,7 +34,7 @@ public final class LiveCluster implements AutoCloseable {
     private final String bindAddress;
     private final RandomStreams randoms;
     private final Fabric fabric = new Fabric(problem -> defect("fabric", problem));
-    private final EventLoops loops = EventLoops.join();
+    private final EventLoops loops = EventLoops.own();
     private final EventLoop loop = loops.next();
     private final ClusterClock clock = new ClusterClock(loop);
     private final EventJournal journal;

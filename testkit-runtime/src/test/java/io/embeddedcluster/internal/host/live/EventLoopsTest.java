@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.host.live;
 
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
@@ -30,5 +32,15 @@ class EventLoopsTest {
         loops.leave();
 
         assertThat(threads).noneMatch(Thread::isAlive);
+    }
+
+    @Test
+    void clustersShareNoLoop() {
+        List<LiveCluster> clusters = IntStream.range(0, 9).mapToObj(seed -> new LiveCluster("127.0.0.1", seed)).toList();
+        try {
+            assertThat(clusters.stream().map(LiveCluster::loop)).doesNotHaveDuplicates();
+        } finally {
+            clusters.forEach(LiveCluster::close);
+        }
     }
 }
