@@ -37,6 +37,8 @@ class RealEngineTest {
             ClusterNode master = redis.masterOf("cart");
             try (Jedis client = connect(master)) {
                 client.set("cart", "coat");
+                // If a busy machine stalls the successor for the node timeout, real servers fail over again.
+                client.configSet("cluster-replica-no-failover", "yes");
             }
             redis.await().isFullyReplicated();
 
