@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.host;
 
 import io.embeddedcluster.internal.edge.Edge;
 import io.embeddedcluster.internal.journal.NodeJournal;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -48,6 +50,20 @@ public interface Host {
 
     /** Runs the task later on this node's event loop, after the tasks that are already queued. */
     void execute(Runnable task);
+
+    /**
+     * Does long work of this node on another thread, so that the other nodes go on. The work begins after the present task, and the node gets no
+     * event until it has the result. The work may use the node's memory, {@link #clock}, {@link #journal} and {@link #execute}, and must often ask
+     * {@link #isAbandoned}.
+     */
+    default <T> void workAside(Supplier<T> work, Consumer<T> whenDone) {
+        whenDone.accept(work.get());
+    }
+
+    /** {@return whether the work of {@link #workAside} must stop, because the run has ended} */
+    default boolean isAbandoned() {
+        return false;
+    }
 
     /** Runs the action at the end of this run, also after a crash. Only memory outside of the heap needs this. */
     void whenOver(Runnable action);

@@ -38,6 +38,8 @@ public record QueueEvent(
         REMOVED,
         /** The queue may have dropped earlier messages as its users wanted, for example because of a length limit. */
         DISCARDED,
+        /** The server has lost the whole queue, for a {@link #REASON}. */
+        VANISHED,
         /** The queue may have messages that no event has sent. */
         UNSEEN
     }

@@ -19,6 +19,7 @@ final class QueueTrace {
     private final String queue;
     private final Map<String, List<QueueEvent>> byId = new LinkedHashMap<>();
     private final List<QueueEvent> sends = new ArrayList<>();
+    private final List<QueueEvent> vanishings = new ArrayList<>();
 
     /** The ids of the messages that the queue had after the first reading of the events; empty if no node can tell. */
     private final Optional<Set<String>> stored;
@@ -40,6 +41,7 @@ final class QueueTrace {
         for (QueueEvent event : events) {
             switch (event.kind()) {
                 case DISCARDED -> lastDiscardMicros = event.micros();
+                case VANISHED -> vanishings.add(event);
                 case UNSEEN -> hasUnseen = true;
                 default ->
                     byId.computeIfAbsent(event.id(), first -> new ArrayList<>(2))
@@ -92,7 +94,11 @@ final class QueueTrace {
         }
         if (isGone(send)) {
             return queue + " has confirmed it, but no longer has it"
-                    + (isLost(send) ? "" : "; a command or an expiry may have removed it");
+                    + vanishings.stream()
+                            .filter(loss -> loss.micros() > send.micros())
+                            .findFirst()
+                            .map(loss -> "; " + loss.fields().get(QueueEvent.REASON))
+                            .orElse(isLost(send) ? "" : "; a command or an expiry may have removed it");
         }
         return "no client has taken it from " + queue;
     }

@@ -422,12 +422,12 @@ public final class NodeSlot<P extends NodeProgram> {
     /**
      * Asks the running node a question on its event loop.
      *
-     * @return the answer; empty if the node is down or paused, or has only begun to start
+     * @return the answer; empty if the node is down or paused, does long work on another thread, or has only begun to start
      */
     public <T> Optional<T> ask(String what, Function<P, T> question) {
         return onLoop(what, () -> {
             P present = running;
-            return state == State.RUNNING && present != null
+            return state == State.RUNNING && present != null && !machine.worksAside()
                     ? Optional.of(question.apply(present))
                     : Optional.<T>empty();
         });

@@ -29,7 +29,7 @@ final class EventLoops {
     private static final int MAX_LOOPS = 8;
 
     /** As much as a process has on Linux. Functions in C, which Redis scripts use, end the JVM if the stack is too small. */
-    private static final long STACK_BYTES = 8 << 20;
+    static final long STACK_BYTES = 8 << 20;
 
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 

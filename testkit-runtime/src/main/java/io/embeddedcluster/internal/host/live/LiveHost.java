@@ -10,13 +10,17 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Timers;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.NodeJournal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a node on its machine.
@@ -35,6 +39,8 @@ final class LiveHost implements Host, Machine.Run {
     /** Timers of Windows are up to this late. A slow node subtracts such a delay from its next rests. */
     private static final long COARSEST_TIMER_NANOS = 16_000_000;
 
+    private static final Duration ASIDE_END_LIMIT = Duration.ofSeconds(5);
+
     private final LiveMachine machine;
     private final LiveTimers timers;
     private final LiveNetwork network;
@@ -50,7 +56,10 @@ final class LiveHost implements Host, Machine.Run {
     private boolean isPaused;
     private boolean isResting;
     private double owedRestNanos;
-    private boolean over;
+    private volatile boolean over;
+
+    /** The thread that does long work of the node now. */
+    private @Nullable Thread aside;
 
     LiveHost(LiveMachine machine, int run) {
         this.machine = machine;
@@ -113,6 +122,43 @@ final class LiveHost implements Host, Machine.Run {
     }
 
     @Override
+    public <T> void workAside(Supplier<T> work, Consumer<T> whenDone) {
+        Runnable steps = () -> {
+            try {
+                T result = work.get();
+                comeBack(() -> whenDone.accept(result));
+            } catch (Throwable problem) {
+                comeBack(() -> defect(problem));
+            }
+        };
+        Thread thread = new Thread(null, steps, "embedded-cluster-" + name(), EventLoops.STACK_BYTES);
+        thread.setDaemon(true);
+        aside = thread;
+        machine.execute(() -> {
+            if (!over) {
+                thread.start();
+            }
+        });
+    }
+
+    private void comeBack(Runnable first) {
+        machine.execute(() -> {
+            aside = null;
+            waiting.addFirst(first);
+            runWaiting();
+        });
+    }
+
+    boolean worksAside() {
+        return aside != null;
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return over;
+    }
+
+    @Override
     public void whenOver(Runnable action) {
         endActions.add(action);
     }
@@ -146,7 +192,7 @@ final class LiveHost implements Host, Machine.Run {
         if (over) {
             return;
         }
-        if (isPaused || isResting) {
+        if (isPaused || isResting || worksAside()) {
             waiting.addLast(task);
             return;
         }
@@ -187,7 +233,7 @@ final class LiveHost implements Host, Machine.Run {
     }
 
     private void runWaiting() {
-        while (!waiting.isEmpty() && !over && !isPaused && !isResting) {
+        while (!waiting.isEmpty() && !over && !isPaused && !isResting && !worksAside()) {
             run(waiting.removeFirst());
         }
     }
@@ -232,6 +278,9 @@ final class LiveHost implements Host, Machine.Run {
     @Override
     public void end(RunEnd how) {
         over = true;
+        if (aside != null) {
+            boolean unusedHasEnded = UninterruptibleWait.onEndOf(aside, ASIDE_END_LIMIT);
+        }
         waiting.clear();
         timers.end();
         network.end(how);

@@ -107,6 +107,12 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         return closed;
     }
 
+    /** {@return whether another thread uses the memory of the node now} Threading: the event loop. */
+    public boolean worksAside() {
+        LiveHost present = host();
+        return present != null && present.worksAside();
+    }
+
     /**
      * Runs the task on this machine's event loop, even if the node is down or paused. See {@link EventLoops#execute} for a closed cluster.
      */

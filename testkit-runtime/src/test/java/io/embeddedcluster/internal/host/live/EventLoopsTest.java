@@ -1,15 +1,15 @@
 package io.embeddedcluster.internal.host.live;
 
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The event loops end with the last cluster, so no cluster of another test may run. */
@@ -36,7 +36,9 @@ class EventLoopsTest {
 
     @Test
     void clustersShareNoLoop() {
-        List<LiveCluster> clusters = IntStream.range(0, 9).mapToObj(seed -> new LiveCluster("127.0.0.1", seed)).toList();
+        List<LiveCluster> clusters = IntStream.range(0, 9)
+                .mapToObj(seed -> new LiveCluster("127.0.0.1", seed))
+                .toList();
         try {
             assertThat(clusters.stream().map(LiveCluster::loop)).doesNotHaveDuplicates();
         } finally {
