@@ -9,11 +9,11 @@ import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
-import io.embeddedcluster.redis.internal.hazard.Layout;
 import io.embeddedcluster.redis.internal.hazard.ServerFaults;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -35,12 +35,11 @@ public final class RedisCluster implements RunningCluster {
     private final ServersEngine engine;
     private final EngineHandle general;
     private final RedisFaults faults;
-    private final Optional<String> password;
 
-    RedisCluster(ServersEngine engine, Layout layout) {
-        this.general = new EngineHandle(engine, (active, nodes) -> new ServerFaults(engine, active, nodes, layout));
+    RedisCluster(ServersEngine engine) {
+        this.general = new EngineHandle(engine, (active, nodes) -> new ServerFaults(engine, active, nodes));
         this.engine = engine;
-        this.password = layout.password();
+
         this.faults = new RedisFaults(engine, general);
         ClusterParts.register(this, general.faults());
     }
@@ -67,12 +66,49 @@ public final class RedisCluster implements RunningCluster {
 
     /** {@return the addresses of all servers, as {@code host:port,host:port}} */
     public String addresses() {
-        return nodes().stream().map(ClusterNode::address).collect(Collectors.joining(","));
+        return servers().stream().map(ClusterNode::address).collect(Collectors.joining(","));
     }
 
-    /** {@return the config {@code requirepass} with which the servers have started; empty if clients need no password} */
+    /** {@return the masters and the replicas} {@link #nodes()} also has the sentinels. */
+    public List<ClusterNode> servers() {
+        return nodes().subList(0, engine.plan().serverCount());
+    }
+
+    /** {@return the sentinels, which have names such as {@code sentinel-1}; empty unless the test has asked for them} */
+    public List<ClusterNode> sentinels() {
+        return nodes().subList(engine.plan().serverCount(), nodes().size());
+    }
+
+    /**
+     * Returns the name under which clients ask the sentinels for the master.
+     *
+     * @throws IllegalStateException if there are no sentinels
+     */
+    public String sentinelMasterName() {
+        if (!engine.plan().hasSentinels()) {
+            throw new IllegalStateException("the servers have no sentinels (expected: sentinels = 3, for example)");
+        }
+        return engine.plan().sentinels().masterName();
+    }
+
+    /** {@return the config {@code requirepass} of the sentinels; empty if their clients need no password} */
+    public Optional<String> sentinelPassword() {
+        return engine.plan().sentinels().password();
+    }
+
+    /** {@return the first user, as which injected clients log in; empty if the test has declared no users} */
+    public Optional<String> user() {
+        return engine.plan().user();
+    }
+
+    /** {@return the password of the first user, or else the config {@code requirepass}; empty if clients need no password} */
     public Optional<String> password() {
-        return password;
+        return engine.plan().password();
+    }
+
+    /** {@return the certificate that the clients of servers and sentinels must trust; empty without TLS} */
+    public Optional<TrustedCertificate> trustedCertificate() {
+        return engine.trustedCertificate();
     }
 
     /**
@@ -82,7 +118,7 @@ public final class RedisCluster implements RunningCluster {
      * @throws IllegalArgumentException if there is no such server
      */
     public ClusterNode node(int number) {
-        List<ClusterNode> nodes = nodes();
+        List<ClusterNode> nodes = servers();
         if (number < 1 || number > nodes.size()) {
             throw new IllegalArgumentException("node: " + number + " (expected: 1 to " + nodes.size() + ")");
         }

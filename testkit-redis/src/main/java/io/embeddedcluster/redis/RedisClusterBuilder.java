@@ -5,12 +5,14 @@ import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.host.live.Preloader;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.script.NativeLua;
+import io.embeddedcluster.redis.internal.engine.Login;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
-import io.embeddedcluster.redis.internal.engine.ServersEngine;
-import io.embeddedcluster.redis.internal.hazard.Layout;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.real.RealRedisEngine;
 import io.embeddedcluster.redis.internal.real.RedisProgram;
-import io.embeddedcluster.redis.internal.real.ServerPlan;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSpec;
+import io.embeddedcluster.redis.internal.wire.CommandException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,12 +35,19 @@ public final class RedisClusterBuilder {
     /** The largest number of replicas of one master. */
     public static final int MAX_REPLICAS = 5;
 
+    /** The largest number of sentinels. */
+    public static final int MAX_SENTINELS = 9;
+
     private static final AtomicBoolean IS_FIRST = new AtomicBoolean(true);
 
     /** The configs that follow from the number of servers. */
     private static final Set<String> OWN_CONFIGS = Set.of("cluster-enabled", "replicaof");
 
     private final Map<String, String> config = new TreeMap<>(Map.of("cluster-node-timeout", "1000"));
+    private final Map<String, String> sentinelConfig = new TreeMap<>();
+    private final List<Login> logins = new ArrayList<>();
+    private int sentinelCount;
+    private boolean hasTls;
     private boolean isCluster = true;
     private OptionalInt masters = OptionalInt.empty();
     private OptionalInt replicasPerMaster = OptionalInt.empty();
@@ -71,7 +80,7 @@ public final class RedisClusterBuilder {
     }
 
     /**
-     * Starts one server without Redis Cluster: it has all keys, and no other server replaces it. {@link #replicasPerMaster} gives it
+     * Starts one server without Redis Cluster: it has all keys, and only {@link #sentinels} replace it. {@link #replicasPerMaster} gives it
      * replicas.
      *
      * @throws IllegalArgumentException if several masters were asked for
@@ -81,13 +90,66 @@ public final class RedisClusterBuilder {
         return masters(masters.orElse(1));
     }
 
+    /**
+     * Sets the number of sentinels, which replace the master of a {@link #singleServer} by one of its replicas.
+     *
+     * @param count 0 to {@value #MAX_SENTINELS}; 0 by default
+     */
+    public RedisClusterBuilder sentinels(int count) {
+        sentinelCount = inRange("sentinels", count, 0, MAX_SENTINELS);
+        return this;
+    }
+
+    /**
+     * Sets a config of all sentinels: {@code quorum}, {@code down-after-milliseconds}, {@code failover-timeout}, {@code parallel-syncs},
+     * {@code requirepass} or {@code master-name}.
+     */
+    public RedisClusterBuilder sentinelConfig(String name, String value) {
+        sentinelConfig.put(name, value);
+        return this;
+    }
+
+    /** Decides whether the clients of servers and sentinels must use TLS; false by default. They must trust the {@link RedisCluster#trustedCertificate()}. */
+    public RedisClusterBuilder tls(boolean isRequired) {
+        hasTls = isRequired;
+        return this;
+    }
+
+    /**
+     * Adds a user to all servers. Then all clients must log in.
+     *
+     * @param acls rules of {@code ACL SETUSER}, such as {@code ~cart:* +@read +@write}. A user without rules may do everything
+     * @throws IllegalArgumentException if a rule is wrong, or if the name is taken
+     */
+    public RedisClusterBuilder user(String name, String password, String... acls) {
+        if (name.isEmpty()
+                || name.equals(Login.OPERATOR.user())
+                || logins.stream().anyMatch(other -> other.user().equals(name))) {
+            throw new IllegalArgumentException("user: " + name + " (expected: a name that no other user has, and not "
+                    + Login.OPERATOR.user() + ")");
+        }
+        Login login = new Login(
+                name,
+                password,
+                acls.length == 0
+                        ? Login.ALL_RIGHTS
+                        : List.of(String.join(" ", acls).split("\\s+", -1)));
+        try {
+            login.toUser();
+        } catch (CommandException wrong) {
+            throw new IllegalArgumentException("user " + name + ": " + wrong.getMessage(), wrong);
+        }
+        logins.add(login);
+        return this;
+    }
+
     /** Sets when the servers sync their append-only files; {@link AppendFsync#EVERYSEC} by default. */
     public RedisClusterBuilder appendFsync(AppendFsync when) {
         return config("appendfsync", when.name().toLowerCase(Locale.ROOT));
     }
 
     /**
-     * Sets a config of all servers, with its name in {@code redis.conf}. By default, {@code appendonly} is {@code yes}, and {@code
+     * Sets a config of all servers, with its name in {@code redis.conf}. By default, {@code appendonly} is {@code yes} unless {@code save} is set, and {@code
      * cluster-node-timeout} is 1,000 milliseconds, so that a test need not wait long until a replica replaces its master.
      *
      * @throws IllegalArgumentException if there is no such config, or if it does not take the value
@@ -143,7 +205,7 @@ public final class RedisClusterBuilder {
     /**
      * Starts the servers, and returns when they serve clients.
      *
-     * @throws IllegalArgumentException if the engine cannot record the history that was asked for
+     * @throws IllegalArgumentException if the engine cannot record the history that was asked for, or if the sentinels do not suit the servers
      * @throws IllegalStateException if the machine lacks the program of the engine {@code redis}
      */
     public RedisCluster start() {
@@ -162,10 +224,7 @@ public final class RedisClusterBuilder {
     }
 
     private RedisCluster startServers() {
-        return handle(
-                isCluster
-                        ? RedisEngine.cluster(seed, masterCount(), serverCount(), withDefaults())
-                        : new RedisEngine(seed, serverCount() - 1, withDefaults()));
+        return new RedisCluster(new RedisEngine(plan(withDefaults())));
     }
 
     private RedisCluster startRealServers(boolean isRecorded) {
@@ -173,11 +232,8 @@ public final class RedisClusterBuilder {
             throw new IllegalArgumentException((isRecorded ? "history: true" : "config: aof-sync-on-wait")
                     + " with the engine redis (expected: the engine embedded, which alone has it)");
         }
-        Map<String, String> all = new TreeMap<>(config);
-        all.putIfAbsent("appendonly", "yes");
-        return handle(RealRedisEngine.start(
-                RedisProgram.find(defaultSettings),
-                new ServerPlan(isCluster, masterCount(), serverCount(), all, seed)));
+        ServerPlan plan = plan(new TreeMap<>(config));
+        return new RedisCluster(RealRedisEngine.start(RedisProgram.find(defaultSettings), plan));
     }
 
     private int masterCount() {
@@ -188,13 +244,25 @@ public final class RedisClusterBuilder {
         return masterCount() * (1 + replicasPerMaster.orElse(isCluster ? 1 : 0));
     }
 
-    private RedisCluster handle(ServersEngine servers) {
-        return new RedisCluster(
-                servers,
-                new Layout(
-                        masterCount(),
-                        serverCount() > masterCount(),
-                        Optional.ofNullable(config.get("requirepass")).filter(password -> !password.isEmpty())));
+    private ServerPlan plan(Map<String, String> all) {
+        if (sentinelCount > 0 && (isCluster || serverCount() == 1)) {
+            throw new IllegalArgumentException(
+                    "sentinels: " + sentinelCount + (isCluster ? " for a Redis Cluster" : " without replicas")
+                            + " (expected: one master without a cluster, and at least one replica that they can promote)");
+        }
+        // A server that has an append-only file never loads a snapshot.
+        all.putIfAbsent(
+                "appendonly",
+                config.getOrDefault("save", "").isEmpty() || config.containsKey("appendfsync") ? "yes" : "no");
+        return new ServerPlan(
+                isCluster,
+                masterCount(),
+                serverCount(),
+                all,
+                seed,
+                SentinelSpec.of(sentinelCount, sentinelConfig),
+                hasTls,
+                List.copyOf(logins));
     }
 
     /** Clients such as Redisson wait for an append-only file if they see one. They must not wait long for a file that the test has not asked for. */
@@ -203,7 +271,7 @@ public final class RedisClusterBuilder {
         if (!config.containsKey("appendonly") && !config.containsKey("appendfsync")) {
             all.putIfAbsent("aof-sync-on-wait", "yes");
         }
-        all.putIfAbsent("appendonly", "yes");
+
         return all;
     }
 

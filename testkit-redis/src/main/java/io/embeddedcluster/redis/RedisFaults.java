@@ -50,6 +50,7 @@ public final class RedisFaults extends ForwardingClusterFaults {
      * Lets a master hand its role to a replica without the loss of a write, and returns when the master is a replica. In a cluster, this is {@code CLUSTER
      * FAILOVER}: clients get {@code MOVED}, and the new roles stay. Without a cluster, this is {@code FAILOVER}: writes get {@code READONLY} until
      * the fault is closed, and then the master gets its role back.
+     * With sentinels, this is {@code SENTINEL FAILOVER}: the new roles stay, and the writes that the former master still accepts are lost.
      *
      * @return the fault, which has fired once
      * @throws IllegalArgumentException if the node is not a running master with a running replica
@@ -68,5 +69,18 @@ public final class RedisFaults extends ForwardingClusterFaults {
      */
     public Fault lagReplica(FaultTarget replica, Duration lag) {
         return general.lagReplica(replica, lag);
+    }
+
+    /**
+     * Evicts keys as if other applications had filled the memory. The {@code maxmemory-policy} must allow it: a policy {@code volatile-…} evicts only
+     * keys with an expiry.
+     *
+     * @param key or a pattern as for {@code KEYS}, such as {@code lock:*}
+     * @return the fault, which has fired once for each key
+     * @throws IllegalStateException if no running master can evict such a key
+     * @throws UnsupportedOperationException with the engine {@code redis}
+     */
+    public Fault evict(String key) {
+        return general.evict(key);
     }
 }

@@ -11,6 +11,8 @@ import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.NodeInjector;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.redis.internal.sentinel.SentinelCommands;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +59,12 @@ public final class RedisNodeFaults {
      */
     public RedisCommandFaults command(String name) {
         String command = name.toUpperCase(Locale.ROOT);
-        if (!CommandNames.all().contains(command)) {
+        boolean isSentinel = node.startsWith(SentinelSeat.KIND);
+        if (isSentinel && !SentinelCommands.has(name)) {
+            throw new IllegalArgumentException(
+                    "command: " + name + " (expected: the first word of a command of a sentinel, such as SENTINEL)");
+        }
+        if (!isSentinel && !CommandNames.all().contains(command)) {
             throw new IllegalArgumentException("command: " + name + " (expected: the first word of a command, such as "
                     + SimilarNames.of(command.split(" ", 2)[0], CommandNames.all()) + ")");
         }

@@ -18,6 +18,7 @@ class ArchitectureTest extends ModuleRules {
                 "..internal.node",
                 "..internal.persistence",
                 "..internal.replication",
+                "..internal.sentinel",
                 "..internal.slots",
                 "..internal.wire");
     }
@@ -30,6 +31,6 @@ class ArchitectureTest extends ModuleRules {
 
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
-        return resideInAnyPackage("..internal.real", "..internal.launcher");
+        return resideInAnyPackage("..internal.real", "..internal.launcher").or(simpleName("LettuceClients"));
     }
 }

@@ -131,6 +131,6 @@ class UntidyServerTest {
             assertThatThrownBy(() -> client.select(5)).hasMessage("ERR DB index is out of range");
         }
         assertThatThrownBy(() -> single().config("databases", "many")).hasMessageContaining("integer");
-        assertThatThrownBy(() -> single().config("save", "60 1")).hasMessageContaining("this server only supports ''");
+        assertThatThrownBy(() -> single().config("save", "60")).hasMessageContaining("Invalid save parameters");
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }</pre>
  *
  * <p>Methods and constructors can have parameters of these types: {@link io.embeddedcluster.redis.RedisCluster}; of Jedis, {@code
- * JedisCluster} and {@code JedisPooled}; of Lettuce, {@code RedisClusterClient}, {@code RedisClient}, {@code StatefulRedisClusterConnection}
+ * JedisCluster}, {@code JedisSentinelPool} and {@code JedisPooled}; of Lettuce, {@code RedisClusterClient}, {@code RedisClient}, {@code StatefulRedisClusterConnection}
  * and {@code StatefulRedisConnection} of strings. The clients come from your own project, with its version and the defaults of the client.
  * They are closed after the test.
  */
@@ -49,8 +49,20 @@ public @interface EmbeddedRedis {
     /** {@return how many replicas copy each master; 1 by default, and 0 without a cluster} */
     int replicasPerMaster() default DEFAULT;
 
-    /** {@return whether the servers are a Redis Cluster; if not, there is one master, which no replica replaces by itself} */
+    /** {@return whether the servers are a Redis Cluster; if not, there is one master, which only sentinels replace} */
     boolean cluster() default true;
+
+    /** {@return the number of sentinels; they need {@code cluster = false} and a replica} */
+    int sentinels() default 0;
+
+    /** {@return configs of all sentinels, each as {@code key=value}} {@link io.embeddedcluster.redis.RedisClusterBuilder#sentinelConfig} names them. */
+    String[] sentinelConfig() default {};
+
+    /** {@return whether the clients of servers and sentinels must use TLS; injected clients trust the nodes} */
+    boolean tls() default false;
+
+    /** {@return the users as which clients must log in; injected clients log in as the first user} */
+    RedisUser[] users() default {};
 
     /** {@return when the servers sync their append-only files} */
     AppendFsync appendFsync() default AppendFsync.EVERYSEC;

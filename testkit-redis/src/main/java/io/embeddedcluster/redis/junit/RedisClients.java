@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.junit.InjectedResource;
 import io.embeddedcluster.redis.RedisCluster;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,10 +37,21 @@ final class RedisClients {
             "io.lettuce.core.cluster.api.StatefulRedisClusterConnection",
             redis -> LettuceClients.clusterConnection(redis));
 
+    private static final Map<String, Function<RedisCluster, InjectedResource>> OF_SENTINELS = Map.of(
+            "redis.clients.jedis.JedisSentinelPool", redis -> JedisClients.sentinelPool(redis),
+            "redis.clients.jedis.JedisSentineled", redis -> JedisClients.jedisSentineled(redis),
+            "redis.clients.jedis.RedisSentinelClient", redis -> JedisClients.redisSentinelClient(redis),
+            "io.lettuce.core.RedisClient", redis -> LettuceClients.client(redis),
+            "io.lettuce.core.api.StatefulRedisConnection", redis -> LettuceClients.connection(redis));
+
     private RedisClients() {}
 
     static Set<String> typeNames() {
-        return Stream.of(Set.of(RedisCluster.class.getName()), OF_ONE_SERVER.keySet(), OF_A_CLUSTER.keySet())
+        return Stream.of(
+                        Set.of(RedisCluster.class.getName()),
+                        OF_ONE_SERVER.keySet(),
+                        OF_A_CLUSTER.keySet(),
+                        OF_SENTINELS.keySet())
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
     }
@@ -48,14 +60,26 @@ final class RedisClients {
         if (type == RedisCluster.class) {
             return InjectedResource.lasting(redis);
         }
-        Function<RedisCluster, InjectedResource> client =
-                (redis.isCluster() ? OF_A_CLUSTER : OF_ONE_SERVER).get(type.getName());
+        Function<RedisCluster, InjectedResource> client = (redis.isCluster()
+                        ? OF_A_CLUSTER
+                        : redis.sentinels().isEmpty() ? OF_ONE_SERVER : OF_SENTINELS)
+                .get(type.getName());
         if (client == null) {
-            throw new ExtensionConfigurationException(type.getName()
-                    + (redis.isCluster()
-                            ? " talks to one server only (expected: a client for Redis Cluster, or cluster = false)"
-                            : " talks to a Redis Cluster only (expected: a client for one server, or cluster = true)"));
+            throw new ExtensionConfigurationException(type.getName() + mismatch(redis, type.getName()));
         }
         return client.apply(redis);
+    }
+
+    private static String mismatch(RedisCluster redis, String type) {
+        if (!redis.sentinels().isEmpty()) {
+            return " does not ask sentinels for the master (expected: one of " + new TreeSet<>(OF_SENTINELS.keySet())
+                    + ")";
+        }
+        if (OF_ONE_SERVER.containsKey(type)) {
+            return " talks to one server only (expected: a client for Redis Cluster, or cluster = false)";
+        }
+        return OF_A_CLUSTER.containsKey(type)
+                ? " talks to a Redis Cluster only (expected: a client for one server, or cluster = true)"
+                : " needs sentinels (expected: another client, or cluster = false, replicasPerMaster = 2, sentinels = 3)";
     }
 }

@@ -79,6 +79,10 @@ record RedisSpec(EmbeddedRedis annotation, long seed, boolean hasHistory, Map<St
             builder.replicasPerMaster(annotation.replicasPerMaster());
         }
         KeyValues.parse("config", annotation.config()).forEach(builder::config);
-        return builder;
+        KeyValues.parse("sentinelConfig", annotation.sentinelConfig()).forEach(builder::sentinelConfig);
+        for (RedisUser user : annotation.users()) {
+            builder.user(user.name(), user.password(), user.acls());
+        }
+        return builder.sentinels(annotation.sentinels()).tls(annotation.tls());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -19,7 +20,7 @@ class ClusterMessagesTest {
 
     @BeforeAll
     static void start() {
-        engine = RedisEngine.cluster(1, 3, 6, Map.of());
+        engine = new RedisEngine(new ServerPlan(true, 3, 6, Map.of(), 1));
     }
 
     @AfterAll

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,7 @@ class ClusterTest {
 
     @BeforeEach
     void start() {
-        engine = RedisEngine.cluster(1, 3, 6, Map.of("cluster-node-timeout", "500"));
+        engine = new RedisEngine(new ServerPlan(true, 3, 6, Map.of("cluster-node-timeout", "500"), 1));
     }
 
     @AfterEach
@@ -108,7 +109,8 @@ class ClusterTest {
     @Test
     @Tag("redis-server")
     void redisCliConnectsNodes() throws IOException {
-        try (RedisEngine unconnected = RedisEngine.cluster(2, 0, 6, Map.of("cluster-node-timeout", "500"))) {
+        try (RedisEngine unconnected =
+                new RedisEngine(new ServerPlan(true, 0, 6, Map.of("cluster-node-timeout", "500"), 2))) {
             List<String> arguments = new ArrayList<>(List.of("--cluster", "create"));
             unconnected.nodes().forEach(node -> arguments.add(node.address()));
             arguments.addAll(List.of("--cluster-replicas", "1", "--cluster-yes"));

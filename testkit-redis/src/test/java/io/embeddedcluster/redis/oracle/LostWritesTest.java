@@ -9,6 +9,7 @@ import io.embeddedcluster.redis.internal.check.LossKind;
 import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,7 +27,7 @@ class LostWritesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static RedisEngine cluster() {
-        return RedisEngine.cluster(1, 3, 4, Map.of("cluster-node-timeout", "500"));
+        return new RedisEngine(new ServerPlan(true, 3, 4, Map.of("cluster-node-timeout", "500"), 1));
     }
 
     private static EngineHandle handle(RedisEngine engine) {
@@ -170,7 +171,8 @@ class LostWritesTest {
     })
     void restartLosesWhatIsNotOnTheDisk(String appendOnly, String policy, boolean isPowerLoss, LossKind cause)
             throws IOException {
-        try (RedisEngine engine = new RedisEngine(1, 0, Map.of("appendonly", appendOnly, "appendfsync", policy))) {
+        try (RedisEngine engine = new RedisEngine(
+                new ServerPlan(false, 1, 1, Map.of("appendonly", appendOnly, "appendfsync", policy), 1))) {
             ask(address(engine, 1), "SET a 1");
 
             if (isPowerLoss) {

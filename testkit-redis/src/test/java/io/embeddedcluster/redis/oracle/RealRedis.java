@@ -20,9 +20,18 @@ final class RealRedis implements AutoCloseable {
 
     /** @param options for the command line of the server */
     RealRedis(String... options) throws IOException {
+        this("redis-server", List.of(options));
+    }
+
+    /** {@return a server for what is new in 7.4} */
+    static RealRedis newer() throws IOException {
+        return new RealRedis("redis-server-7.4", List.of());
+    }
+
+    private RealRedis(String program, List<String> options) throws IOException {
         folder = Files.createTempDirectory("redis");
         List<String> command = new ArrayList<>(List.of(
-                "redis-server",
+                program,
                 "--port",
                 "0",
                 "--unixsocket",
@@ -33,7 +42,7 @@ final class RealRedis implements AutoCloseable {
                 "",
                 "--dir",
                 folder.toString()));
-        command.addAll(List.of(options));
+        command.addAll(options);
         process = start(command);
         Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> Files.exists(socket()));
     }
@@ -46,7 +55,7 @@ final class RealRedis implements AutoCloseable {
                     .start();
         } catch (IOException e) {
             Files.delete(folder);
-            throw new TestAbortedException("redis-server is not installed", e);
+            throw new TestAbortedException(command.get(0) + " is not installed", e);
         }
     }
 

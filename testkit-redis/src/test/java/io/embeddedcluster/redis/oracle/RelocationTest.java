@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +49,7 @@ class RelocationTest {
             new RealRedis("--port", ports[1], "--bind", "127.0.0.1")
         };
         realTargets = List.of(address(ports[0]), address(ports[1]));
-        ours = new RedisEngine(1, 1, Map.of());
+        ours = new RedisEngine(new ServerPlan(false, 1, 2, Map.of(), 1));
         try (RawClient second = new RawClient(ourAddresses().get(1))) {
             second.ask(SameRepliesTest.parse("REPLICAOF NO ONE"));
         } catch (Exception e) {

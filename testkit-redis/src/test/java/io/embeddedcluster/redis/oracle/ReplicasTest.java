@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -21,7 +22,7 @@ class ReplicasTest {
 
     @BeforeAll
     static void start() {
-        engine = new RedisEngine(1, 2, Map.of("appendonly", "yes"));
+        engine = new RedisEngine(new ServerPlan(false, 1, 3, Map.of("appendonly", "yes"), 1));
     }
 
     @AfterAll

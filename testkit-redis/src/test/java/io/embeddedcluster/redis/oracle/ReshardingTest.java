@@ -6,6 +6,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.redis.Outages;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class ReshardingTest {
 
     @BeforeEach
     void start() {
-        engine = RedisEngine.cluster(1, 3, 6, Map.of());
+        engine = new RedisEngine(new ServerPlan(true, 3, 6, Map.of(), 1));
         client = RedisClusterClient.create(Set.of(HostAndPort.from(first())));
         KEYS.forEach(key -> client.rpush(key, "a", key));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class SameClusterRepliesTest {
                 Integer.toString(RealCluster.freePort()),
                 "--cluster-node-timeout",
                 NODE_TIMEOUT);
-        ours = RedisEngine.cluster(1, 0, 1, Map.of("cluster-node-timeout", NODE_TIMEOUT));
+        ours = new RedisEngine(new ServerPlan(true, 0, 1, Map.of("cluster-node-timeout", NODE_TIMEOUT), 1));
     }
 
     @AfterAll

@@ -14,18 +14,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code COMMAND INFO} gives for each command the same arity, flags and places of keys as a real server. Clients route commands by them. */
+/** {@code COMMAND INFO} gives for each command the same arity, flags, places of keys and categories as a real server. Clients route commands by them. */
 @Tag("redis-server")
 class SameCommandTableTest {
 
-    /** The name of a command, and its fields up to the distance between keys. */
+    /** The name of a command, and its fields up to its categories. */
     private static final Pattern COMPARED =
-            Pattern.compile("\\*\\d+\r\n(\\*10\r\n\\$.*?(:-?\\d+\r\n){3})", Pattern.DOTALL);
+            Pattern.compile("\\*\\d+\r\n(\\*10\r\n\\$.*?(:-?\\d+\r\n){3}\\*\\d+\r\n(\\+@\\w+\r\n)*)", Pattern.DOTALL);
 
     @Test
     void commandsHaveTheSameArityFlagsAndKeys() throws IOException {
         List<String> differences = new ArrayList<>();
         try (RealRedis real = new RealRedis();
+                RealRedis newer = RealRedis.newer();
+                RawClient atNewer = new RawClient(newer.address());
                 RedisCluster ours = RedisCluster.builder().singleServer().start()) {
             String[] address = ours.nodes().get(0).address().split(":", 2);
             try (RawClient atReal = new RawClient(real.address());
@@ -34,6 +36,7 @@ class SameCommandTableTest {
                 for (String name :
                         names.lines().filter(line -> line.matches("[a-z].*")).toList()) {
                     String expected = compared(atReal.ask(command("COMMAND", "INFO", name)));
+                    expected = expected.isEmpty() ? compared(atNewer.ask(command("COMMAND", "INFO", name))) : expected;
                     String actual = compared(atOurs.ask(command("COMMAND", "INFO", name)));
                     if (!actual.equals(expected)) {
                         differences.add(actual + " but expected " + expected);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -65,6 +66,14 @@ class SameRepliesTest {
         }
         tests.add(DynamicTest.dynamicTest("enough commands and errors were compared", () -> assertEnough(replies)));
         return tests.stream();
+    }
+
+    @Test
+    void additionsOfTheNewerVersionGetItsReplies() throws Exception {
+        try (RealRedis newer = RealRedis.newer()) {
+            assertThat(compare(newer, ours, Files.readAllLines(CASES.resolveSibling("cases-of-7.4.txt"))))
+                    .isNotEmpty();
+        }
     }
 
     private static void assertEnough(Map<String, String> replies) {

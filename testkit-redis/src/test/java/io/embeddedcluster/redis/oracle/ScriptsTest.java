@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -16,7 +17,8 @@ class ScriptsTest {
 
     @Test
     void serverEndsAScriptThatRunsForTooLong() throws IOException {
-        try (RedisEngine engine = new RedisEngine(1, 0, Map.of("busy-reply-threshold", "50"));
+        try (RedisEngine engine =
+                        new RedisEngine(new ServerPlan(false, 1, 1, Map.of("busy-reply-threshold", "50"), 1));
                 RawClient client = connect(engine, 1)) {
             assertThat(ask(client, "EVAL", "redis.call('set', 'k', 1) while true do pcall(error) end", "0"))
                     .isEqualTo("-ERR The script has run for longer than busy-reply-threshold (50 ms),"
@@ -31,7 +33,7 @@ class ScriptsTest {
     /** Each call needs much of the stack. On the stack of an ordinary thread, this script would end the JVM. */
     @Test
     void functionsOfLuaCanCallEachOtherOften() throws IOException {
-        try (RedisEngine engine = new RedisEngine(1, 0, Map.of());
+        try (RedisEngine engine = new RedisEngine(new ServerPlan(false, 1, 1, Map.of(), 1));
                 RawClient client = connect(engine, 1)) {
             assertThat(ask(client, "EVAL", "local function f(s) return (s:gsub('.', f)) end return f('x')", "0"))
                     .contains("C stack overflow");
@@ -40,7 +42,7 @@ class ScriptsTest {
 
     @Test
     void commandsDoNotWaitInAScript() throws IOException {
-        try (RedisEngine engine = new RedisEngine(1, 0, Map.of());
+        try (RedisEngine engine = new RedisEngine(new ServerPlan(false, 1, 1, Map.of(), 1));
                 RawClient client = connect(engine, 1)) {
             assertThat(ask(client, "EVAL", "return redis.call('blpop', 'q', 0)", "0"))
                     .isEqualTo("$-1\r\n");
@@ -52,7 +54,8 @@ class ScriptsTest {
     /** A real replica also runs scripts for clients that read from it, and refuses only their writes. */
     @Test
     void replicaOfAClusterRefusesWritesOfScripts() throws IOException {
-        try (RedisEngine engine = RedisEngine.cluster(1, 3, 6, Map.of("cluster-node-timeout", "500"));
+        try (RedisEngine engine =
+                        new RedisEngine(new ServerPlan(true, 3, 6, Map.of("cluster-node-timeout", "500"), 1));
                 RawClient master = connect(engine, 1);
                 RawClient replica = connect(engine, 4)) {
             ask(master, "SET", "b", "1");

@@ -27,7 +27,13 @@ public final class RedisFindings {
     private static final int MAX_OF_A_KIND = 100;
     private static final long MICROS_PER_MILLI = 1_000;
     private static final Set<String> CAUSES = Set.of(
-            "became-master", "became-replica", "master-link-down", "aof-truncated", "cluster-down", "process-ended");
+            "became-master",
+            "became-replica",
+            "master-link-down",
+            "aof-truncated",
+            "cluster-down",
+            "process-ended",
+            "key-evicted");
 
     private final WriteLedger ledger;
     private final Servers servers;
@@ -60,6 +66,7 @@ public final class RedisFindings {
                         views.stream().flatMap(this::divergence))
                 .limit(MAX_OF_A_KIND)
                 .forEach(anomaly -> findings.add(present(anomaly.name(), Finding.Status.BROKEN, anomaly.story())));
+        ledger.evictions().forEach(eviction -> findings.add(evictedKey(eviction)));
         findings.sort(Comparator.comparing(Finding::status));
         return findings;
     }
@@ -102,6 +109,19 @@ public final class RedisFindings {
                 microsOf(write.millis()),
                 endMicros,
                 causes.of(loss.write().story(), microsOf(write.millis()), endMicros));
+    }
+
+    private Finding evictedKey(WriteLedger.Eviction eviction) {
+        long micros = Math.min(microsOf(eviction.millis() + 1), journal.nowMicros());
+        return new Finding(
+                "evicted-key",
+                Finding.Status.ALLOWED,
+                eviction.story(),
+                eviction.key(),
+                "",
+                micros,
+                micros,
+                causes.of(eviction.story(), microsOf(eviction.millis()), micros));
     }
 
     private long microsOf(long clusterMillis) {

@@ -23,6 +23,11 @@ public record ServerView(
      */
     public record Slots(BitSet owned, BitSet importing, long epoch) {}
 
+    /** {@return this view if the sentinels have chosen another master} The server may not know this yet, but its data no longer counts. */
+    public ServerView replaced() {
+        return new ServerView(node, position, false, master, slots);
+    }
+
     /** {@return whether clients write a slot here, in the opinion of this server} */
     boolean owns(int slot) {
         return isMaster && slots.filter(served -> served.owned().get(slot)).isPresent();

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One request while its command runs: the arguments, the keys of the client's database, and what else the command leaves behind. */
@@ -27,6 +28,7 @@ public final class Call {
     private @Nullable List<List<Bytes>> effects;
     private final List<Event> events = new ArrayList<>();
     private @Nullable Wait wait;
+    private @Nullable Supplier<Reply> rest;
     private @Nullable Consumer<Consumer<Reply>> later;
 
     /** @param keys of the client's database, with the time that the command sees */
@@ -68,7 +70,7 @@ public final class Call {
 
     /** {@return the arguments from this index on} */
     public List<Bytes> argumentsFrom(int index) {
-        return request.subList(index, request.size());
+        return index == 0 ? request : request.subList(index, request.size());
     }
 
     /** {@return whether there is an argument at this index, and it is this word in upper or lower case} */
@@ -248,6 +250,16 @@ public final class Call {
      */
     public void answerLater(Consumer<Consumer<Reply>> wait) {
         later = wait;
+    }
+
+    /** Lets a long command go on beside the event loop. The server does nothing else until the work returns the reply. */
+    public void goOnAside(Supplier<Reply> work) {
+        rest = work;
+    }
+
+    /** {@return what {@link #goOnAside} has set} */
+    public Optional<Supplier<Reply>> rest() {
+        return Optional.ofNullable(rest);
     }
 
     /** {@return what {@link #answerLater} has set} */

@@ -17,6 +17,9 @@ public final class ClientState {
     private String libraryName = "";
     private String libraryVersion = "";
     private boolean isAuthenticated = true;
+    private String user = "";
+    private boolean isScript;
+    private boolean isReplica;
     private Replies replies = Replies.ON;
     private long writtenOffset;
     private long writtenPosition;
@@ -106,12 +109,41 @@ public final class ClientState {
     }
 
     /** {@return whether the client has given the password, or has connected when the server had none} */
-    boolean isAuthenticated() {
+    public boolean isAuthenticated() {
         return isAuthenticated;
     }
 
-    void setAuthenticated(boolean isAuthenticated) {
-        this.isAuthenticated = isAuthenticated;
+    /** {@return the name of the user; empty for the server itself} */
+    public String user() {
+        return user;
+    }
+
+    public void setUser(String name, boolean hasLoggedIn) {
+        user = name;
+        isAuthenticated = hasLoggedIn;
+    }
+
+    /** {@return the state with which a script of this client runs its commands} */
+    public ClientState forScript() {
+        ClientState script = new ClientState(id, address);
+        script.database = database;
+        script.isReadOnly = isReadOnly;
+        script.user = user;
+        script.isScript = true;
+        return script;
+    }
+
+    public boolean isScript() {
+        return isScript;
+    }
+
+    /** {@return whether the client is another server that copies this server} */
+    public boolean isReplica() {
+        return isReplica;
+    }
+
+    public void becomeReplica() {
+        isReplica = true;
     }
 
     /** Begins anew, as a connection that has just been opened. Its library stays known. */
@@ -144,6 +176,11 @@ public final class ClientState {
     /** The client has sent a command. */
     public void note(String command, long nowMillis) {
         lastCommand = command;
+        lastCommandMillis = nowMillis;
+    }
+
+    /** The client has sent bytes, or has got a reply for which it had to wait. */
+    public void noteActivity(long nowMillis) {
         lastCommandMillis = nowMillis;
     }
 
@@ -252,10 +289,19 @@ public final class ClientState {
         /** Sends a message that answers no request. */
         void send(Reply message);
 
+        /** Sends the messages now that would follow the reply to the present request. */
+        void sendHeldMessages();
+
         /** Closes the connection. */
         void close();
 
         /** {@return the address of the server that the client has connected to, as {@code host:port}} */
         String localAddress();
+
+        /** {@return how many bytes of requests the server has not served yet} */
+        long inputBytes();
+
+        /** {@return how many bytes wait because the client does not read} */
+        long outputBytes();
     }
 }

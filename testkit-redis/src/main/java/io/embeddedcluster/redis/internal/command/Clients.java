@@ -2,9 +2,11 @@ package io.embeddedcluster.redis.internal.command;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The clients that are connected to a server. */
 public final class Clients {
@@ -22,9 +24,21 @@ public final class Clients {
     }
 
     /** {@return all clients, the oldest connection first} */
-    /** {@return all clients} */
     public Collection<ClientState> all() {
         return Collections.unmodifiableCollection(byId.values());
+    }
+
+    /** Closes some connections, and returns their number. The caller first gets its reply. */
+    public int close(Predicate<ClientState> some, ClientState caller) {
+        List<ClientState> closed = byId.values().stream().filter(some).toList();
+        for (ClientState client : closed) {
+            if (client.equals(caller)) {
+                client.end();
+            } else {
+                client.connection().ifPresent(ClientState.Connection::close);
+            }
+        }
+        return closed.size();
     }
 
     /** {@return the number of clients} */

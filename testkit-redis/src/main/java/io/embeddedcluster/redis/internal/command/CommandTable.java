@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -22,6 +23,7 @@ public final class CommandTable {
 
     private final NavigableMap<String, Entry> commands = new TreeMap<>();
     private final List<Group> laterGroups = new ArrayList<>();
+    private Optional<Set<String>> served = Optional.empty();
 
     /** The commands without subcommands that requests have named, as the requests spell them. */
     private final Map<Bytes, Entry> bySpelling = new LinkedHashMap<>();
@@ -46,6 +48,9 @@ public final class CommandTable {
      * @param keys finds the keys of a request
      */
     public void add(CommandSpec spec, Function<List<Bytes>, List<Bytes>> keys, Command command) {
+        if (served.isPresent() && !served.get().contains(spec.name().split("\\|", 2)[0])) {
+            return;
+        }
         if (commands.put(spec.name(), new Entry(spec, keys, command)) != null) {
             throw new IllegalStateException("two commands have the name " + spec.name());
         }
@@ -67,6 +72,11 @@ public final class CommandTable {
      */
     public void addLater(String beginnings, Runnable adding) {
         laterGroups.add(new Group(beginnings.split(" "), adding));
+    }
+
+    /** From now on, the table takes only these commands and their subcommands. */
+    public void takeOnly(Set<String> names) {
+        served = Optional.of(names);
     }
 
     /** Returns whether there are more commands now. */

@@ -94,6 +94,8 @@ final class EventNames {
             case "lmpop", "blmpop" -> hasWord(call, "left") ? "lpop" : "rpop";
             case "zmpop", "bzmpop" -> hasWord(call, "min") ? "zpopmin" : "zpopmax";
             case "zadd" -> hasWord(call, "incr") ? "zincr" : "zadd";
+            case "hexpire", "hexpireat", "hpexpire", "hpexpireat" ->
+                call.effects(true).get(0).get(0).isWord("hdel") ? "hdel" : "hexpire";
             case "getex" -> hasWord(call, "persist") ? "persist" : "expire";
             default -> OTHER_NAMES.getOrDefault(command, command.replace('|', '-'));
         };
@@ -129,7 +131,8 @@ final class EventNames {
             return 'l';
         }
         return switch (event.charAt(0)) {
-            case 'e' -> 'x';
+            case 'e' -> event.equals("evicted") ? 'e' : 'x';
+            case 'k' -> 'm';
             case 'x' -> 't';
             case 'g' -> 'z';
             default -> event.charAt(0);

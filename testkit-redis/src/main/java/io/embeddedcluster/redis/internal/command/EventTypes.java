@@ -4,7 +4,7 @@ package io.embeddedcluster.redis.internal.command;
 final class EventTypes {
 
     /** The types that {@code A} means. */
-    private static final String ALL = "g$lshzxetd";
+    static final String ALL = "g$lshzxetd";
 
     private static final String KNOWN = ALL + "nKEm";
 
@@ -19,6 +19,6 @@ final class EventTypes {
         String wanted = letters.replace("A", ALL);
         StringBuilder sorted = new StringBuilder();
         KNOWN.chars().filter(letter -> wanted.indexOf(letter) >= 0).forEach(letter -> sorted.append((char) letter));
-        return sorted.toString().replace(ALL + "n", "A").replace(ALL, "A");
+        return sorted.toString().replace(ALL, "A");
     }
 }

@@ -64,7 +64,8 @@ public enum ExpiryForm {
         }
     }
 
-    private static CommandException invalid(Call call) {
+    /** {@return the error for a time that the command does not take} */
+    public static CommandException invalid(Call call) {
         return new CommandException("ERR invalid expire time in '" + call.name() + "' command");
     }
 }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 
 /** The replies to {@code HELP}. They have the form of Redis, and our own words. */
-final class HelpTexts {
+public final class HelpTexts {
 
     private static final String INDENT = "    ";
 
@@ -34,6 +34,14 @@ final class HelpTexts {
         lines.add("HELP");
         lines.add(INDENT + "Shows this text.");
         return Reply.of(lines.stream().<Reply>map(Reply.Status::new).toList());
+    }
+
+    /** {@return the full names of the subcommands of a command, without {@code HELP}} */
+    public static List<String> subcommands(String command) {
+        return file().lines()
+                .filter(line -> line.startsWith(command + "|"))
+                .map(line -> line.split(";", 2)[0])
+                .toList();
     }
 
     private static String file() {

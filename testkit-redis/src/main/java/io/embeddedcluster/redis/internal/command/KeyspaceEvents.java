@@ -32,11 +32,6 @@ public final class KeyspaceEvents {
         }
     }
 
-    /** The server has deleted a key because its time was over. */
-    public void expired(int database, Bytes key) {
-        publish(database, key, "expired");
-    }
-
     /** Publishes the changes of a command that has ended. */
     public void publish(String command, Call call) {
         if (changes.isEmpty() && call.events().isEmpty()) {
@@ -61,10 +56,14 @@ public final class KeyspaceEvents {
                 && change.database == call.client().database();
     }
 
-    private void publish(int database, Bytes key, String event) {
+    /** Publishes one event at once, such as {@code expired}. */
+    public void publish(int database, Bytes key, String event) {
         String wanted = settings.text(SETTING);
+        if (wanted.isEmpty()) {
+            return;
+        }
         char type = EventNames.type(event);
-        boolean isWanted = wanted.indexOf(type) >= 0 || wanted.indexOf('A') >= 0;
+        boolean isWanted = wanted.indexOf(type) >= 0 || (wanted.indexOf('A') >= 0 && EventTypes.ALL.indexOf(type) >= 0);
         if (isWanted && wanted.indexOf('K') >= 0) {
             subscriptions.publish(Bytes.of("__keyspace@" + database + "__:").followedBy(key), Bytes.of(event));
         }

@@ -42,16 +42,19 @@ public record Parameter(String name, Kind kind) {
     }
 
     /** {@return the value as the server shows it} */
-    String normal(String value) {
-        if (kind.equals(Kind.EVENTS)) {
+    String normal(String value, String former) {
+        if (name.equals(OutputLimit.SETTING)) {
+            return OutputLimit.normal(former + " " + value.strip());
+        }
+        if (kind.name().equals("events")) {
             return EventTypes.sorted(value);
         }
-        return kind.equals(Kind.MEMORY)
+        return kind.name().equals("memory")
                 ? Long.toString(bytes(value).orElseThrow())
                 : kind.words().isEmpty() ? value : value.toLowerCase(Locale.ROOT);
     }
 
-    private static OptionalLong bytes(String value) {
+    static OptionalLong bytes(String value) {
         String text = value.toLowerCase(Locale.ROOT);
         int end = 0;
         while (end < text.length() && Character.isDigit(text.charAt(end))) {
@@ -74,12 +77,9 @@ public record Parameter(String name, Kind kind) {
         static final Kind MEMORY = new Kind("memory", List.of(), 0);
 
         static final Kind EVENTS = new Kind("events", List.of(), 0);
+        static final Kind SAVE_POINTS = new Kind("save", List.of(), 0);
+        static final Kind OUTPUT_LIMITS = new Kind("output", List.of(), 0);
         static final Kind TEXT = new Kind("text", List.of(), 0);
-
-        /** {@return the kind of a parameter that has another value on some real servers, but not on ours} */
-        static Kind only(String value) {
-            return new Kind("fixed", List.of(value), 0);
-        }
 
         static Kind oneOf(String... words) {
             return new Kind("enumeration", List.of(words), 0);
@@ -98,9 +98,19 @@ public record Parameter(String name, Kind kind) {
                 case "events" ->
                     EventTypes.areKnown(value) ? "" : "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
                 case "text" -> "";
-                case "fixed" -> isWord(value) ? "" : "this server only supports '" + words.get(0) + "'";
+                case "save" -> value.matches("([1-9]\\d{0,9} \\d{1,10}( (?=.)|$))*") ? "" : "Invalid save parameters";
+                case "output" -> problemOfLimits(value);
                 default -> problemOfNumber(value);
             };
+        }
+
+        private static String problemOfLimits(String value) {
+            try {
+                OutputLimit.parse(value);
+                return "";
+            } catch (IllegalArgumentException wrong) {
+                return String.valueOf(wrong.getMessage());
+            }
         }
 
         private boolean isWord(String value) {

@@ -16,8 +16,9 @@ import java.util.function.Predicate;
  * @param count how many elements a page should have
  * @param pattern selects the elements that the client gets
  * @param type of the keys that the client gets; only for {@code SCAN}
+ * @param hasValues whether the client of {@code HSCAN} gets the values, too
  */
-public record ScanOptions(long count, Predicate<Bytes> pattern, Optional<Bytes> type) {
+public record ScanOptions(long count, Predicate<Bytes> pattern, Optional<Bytes> type, boolean hasValues) {
 
     private static final long USUAL_COUNT = 10;
     private static final Bytes ALL = Bytes.of("*");
@@ -52,8 +53,11 @@ public record ScanOptions(long count, Predicate<Bytes> pattern, Optional<Bytes> 
         long count = USUAL_COUNT;
         Predicate<Bytes> pattern = element -> true;
         Optional<Bytes> type = Optional.empty();
-        for (int i = first; i < call.count(); i += 2) {
-            if (i + 1 == call.count()) {
+        boolean hasValues = true;
+        for (int i = first; i < call.count(); i += call.isWord(i, "novalues") ? 1 : 2) {
+            if (call.isWord(i, "novalues") && call.isWord(0, "hscan")) {
+                hasValues = false;
+            } else if (i + 1 == call.count()) {
                 throw CommandException.syntax();
             } else if (call.isWord(i, "count")) {
                 count = call.whole(i + 1);
@@ -68,7 +72,7 @@ public record ScanOptions(long count, Predicate<Bytes> pattern, Optional<Bytes> 
                 throw CommandException.syntax();
             }
         }
-        return new ScanOptions(count, pattern, type);
+        return new ScanOptions(count, pattern, type, hasValues);
     }
 
     /** {@return a test for keys and elements. In contrast to {@link Glob}, a star also matches an empty text} */

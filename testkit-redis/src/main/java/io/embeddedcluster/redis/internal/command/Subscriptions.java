@@ -84,7 +84,9 @@ public final class Subscriptions {
 
     /** {@return whether the client has any subscription} */
     public boolean has(ClientState client) {
-        return channels.values().stream().anyMatch(ofKind -> ofKind.containsKey(client));
+        return channels(Kind.CHANNEL).containsKey(client)
+                || channels(Kind.PATTERN).containsKey(client)
+                || channels(Kind.SHARDED).containsKey(client);
     }
 
     /** {@return the channels or patterns that have subscribers} */

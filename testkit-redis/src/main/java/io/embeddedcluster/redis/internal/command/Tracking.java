@@ -88,8 +88,8 @@ public final class Tracking {
         }
     }
 
-    /** The server has deleted a key because its time was over. */
-    public void expired(Bytes key) {
+    /** The server has deleted a key or some of its fields by itself. */
+    public void removed(Bytes key) {
         if (!modes.isEmpty()) {
             tell(key, null);
         }
@@ -120,13 +120,34 @@ public final class Tracking {
         }
         // A script that only reads counts with the keys of its own commands.
         if (command.spec().flags().contains("readonly")
-                && !command.spec().name().startsWith("eval")
+                && !command.spec().flags().contains("noscript")
                 && isCaching(source)) {
             command.keys()
                     .apply(call.argumentsFrom(0))
                     .forEach(key -> readers.computeIfAbsent(key, added -> new LinkedHashSet<>())
                             .add(source));
         }
+    }
+
+    /** Forgets the oldest keys beyond a limit, and tells their readers. 0 is no limit. */
+    public void limit(long mostKeys) {
+        while (mostKeys > 0 && readers.size() > mostKeys) {
+            tellReaders(readers.keySet().iterator().next(), null);
+        }
+    }
+
+    /** {@return the fields for {@code INFO}} */
+    public Map<String, ?> fields() {
+        return Information.fields(
+                "tracking_total_keys",
+                readers.size(),
+                "tracking_total_items",
+                readers.values().stream().mapToLong(Set::size).sum(),
+                "tracking_total_prefixes",
+                modes.values().stream()
+                        .flatMap(mode -> mode.prefixes().stream())
+                        .distinct()
+                        .count());
     }
 
     private boolean isCaching(ClientState client) {
@@ -137,13 +158,17 @@ public final class Tracking {
                 && !(mode.isOptOut() && hasException(client));
     }
 
-    private void tell(Bytes key, @Nullable ClientState source) {
+    private void tellReaders(Bytes key, @Nullable ClientState source) {
         Set<ClientState> ofKey = readers.remove(key);
         if (ofKey != null) {
             ofKey.forEach(client -> mode(client)
                     .filter(mode -> !(mode.ignoresOwn() && client.equals(source)))
                     .ifPresent(mode -> send(client, mode, Reply.array(Reply.of(key)))));
         }
+    }
+
+    private void tell(Bytes key, @Nullable ClientState source) {
+        tellReaders(key, source);
         if (modes.values().stream().anyMatch(TrackingMode::isBroadcast)) {
             if (toBroadcast.isEmpty()) {
                 afterRequests.execute(this::broadcast);

@@ -4,7 +4,10 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +16,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HashValue implements Value {
 
-    private static final int MOST_ORDERED_FIELDS = 512;
-    private static final int LONGEST_ORDERED_BYTES = 64;
+    private static final int FIELD_OVERHEAD_BYTES = 48;
 
     private final ScannableMap<Field> fields = new ScannableMap<>();
     private final HashOrder order;
     private boolean isSmall = true;
     private long lastNumber;
+    private Packing limits = Packing.USUAL;
+    private long contentBytes;
+    private int longestBytes;
+
+    /** When some fields expire, in milliseconds since 1970. */
+    private final Map<Bytes, Long> expiries = new TreeMap<>();
+
+    /** No field expires before this time. */
+    private long firstExpiryMillis = Long.MAX_VALUE;
 
     /** @param order of the fields when the hash is not small */
     public HashValue(HashOrder order) {
@@ -38,14 +49,26 @@ public final class HashValue implements Value {
 
     @Override
     public String encoding() {
-        return isSmall ? "listpack" : "hashtable";
+        return !isSmall ? "hashtable" : hasExpiries() ? "listpackex" : "listpack";
     }
 
     @Override
-    public Value copy() {
+    public void pack(Packing ofServer) {
+        limits = ofServer;
+        isSmall &= limits.hash().allows(size(), longestBytes);
+    }
+
+    @Override
+    public long memoryBytes() {
+        return contentBytes + (long) size() * (isSmall ? 4 : FIELD_OVERHEAD_BYTES);
+    }
+
+    @Override
+    public HashValue copy() {
         HashValue copy = new HashValue(order);
         fields().forEach(field -> copy.put(field, value(field)));
         copy.isSmall = isSmall;
+        expiries.forEach(copy::expireAt);
         return copy;
     }
 
@@ -56,7 +79,46 @@ public final class HashValue implements Value {
             command.add(field);
             command.add(value(field));
         }
-        return List.of(command);
+        List<List<Bytes>> commands = new ArrayList<>(List.of(command));
+        expiries.forEach((field, millis) -> commands.add(expiryCommand(key, field, millis)));
+        return commands;
+    }
+
+    /** {@return the command that lets a field expire at a time} */
+    public static List<Bytes> expiryCommand(Bytes key, Bytes field, long millis) {
+        return List.of(Bytes.of("HPEXPIREAT"), key, Bytes.of(millis), Bytes.of("FIELDS"), Bytes.of(1), field);
+    }
+
+    /** {@return when a field expires, in milliseconds since 1970} */
+    public OptionalLong expiry(Bytes field) {
+        Long millis = expiries.get(field);
+        return millis == null ? OptionalLong.empty() : OptionalLong.of(millis);
+    }
+
+    /** Lets an existing field expire at this time, in milliseconds since 1970. */
+    public void expireAt(Bytes field, long millis) {
+        expiries.put(field, millis);
+        firstExpiryMillis = Math.min(firstExpiryMillis, millis);
+    }
+
+    /** Lets a field live forever, and returns whether it had an expiry. */
+    public boolean persist(Bytes field) {
+        return expiries.remove(field) != null;
+    }
+
+    boolean hasExpiries() {
+        return !expiries.isEmpty();
+    }
+
+    List<Bytes> expiredFields(long nowMillis) {
+        if (nowMillis < firstExpiryMillis) {
+            return List.of();
+        }
+        firstExpiryMillis = expiries.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+        return expiries.entrySet().stream()
+                .filter(field -> field.getValue() <= nowMillis)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     public int size() {
@@ -73,18 +135,21 @@ public final class HashValue implements Value {
         return get(field).orElseThrow();
     }
 
-    /** Gives a field this value, and returns whether the field is new. */
+    /** Gives a field this value, and returns whether the field is new. The field then never expires. */
     public boolean put(Bytes field, Bytes value) {
         @Nullable Field present = fields.get(field);
         fields.put(field, new Field(present == null ? ++lastNumber : present.number, value));
-        isSmall &= fields.size() <= MOST_ORDERED_FIELDS
-                && field.length() <= LONGEST_ORDERED_BYTES
-                && value.length() <= LONGEST_ORDERED_BYTES;
+        persist(field);
+        contentBytes += value.length() + (present == null ? field.length() : -present.value.length());
+        longestBytes = Math.max(longestBytes, Math.max(field.length(), value.length()));
+        pack(limits);
         return present == null;
     }
 
     /** Removes a field, and returns whether it was there. */
     public boolean remove(Bytes field) {
+        persist(field);
+        contentBytes -= get(field).map(value -> field.length() + value.length()).orElse(0);
         return fields.remove(field);
     }
 

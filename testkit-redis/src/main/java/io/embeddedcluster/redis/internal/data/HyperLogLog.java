@@ -122,6 +122,13 @@ public final class HyperLogLog {
         return true;
     }
 
+    /** {@return an empty value that keeps no runs} It collects other values much faster. */
+    public static HyperLogLog withoutRuns() {
+        HyperLogLog empty = new HyperLogLog();
+        empty.runs = null;
+        return empty;
+    }
+
     /** Adds all elements of another one. */
     public void addAll(HyperLogLog other) {
         if (other.runs == null) {

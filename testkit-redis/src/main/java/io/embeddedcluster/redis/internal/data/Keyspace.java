@@ -3,9 +3,11 @@ package io.embeddedcluster.redis.internal.data;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Keyspace {
 
-    private static final long NEVER = Long.MIN_VALUE;
+    private static final long NEVER = KeyEntry.NEVER;
+
+    /** About what a real server needs for a key beside its name and its value. */
+    private static final long KEY_OVERHEAD_BYTES = 56;
 
     /** After so many random keys whose time was over, a replica answers such a key. */
     private static final int MOST_RANDOM_KEYS = 100;
@@ -31,9 +36,12 @@ public final class Keyspace {
     /** Redis limits the time for the samples of one call instead. */
     private static final int MOST_SAMPLES = 500;
 
-    private ScannableMap<Entry> entries = new ScannableMap<>();
-    private ScannableMap<Entry> expiring = new ScannableMap<>();
+    private ScannableMap<KeyEntry> entries = new ScannableMap<>();
+    private ScannableMap<KeyEntry> expiring = new ScannableMap<>();
+    private Set<Bytes> withExpiringFields = new LinkedHashSet<>();
     private final KeyspaceListener listener;
+    private Packing packing = Packing.USUAL;
+    private long memoryBytes;
     private long expiryCursor;
     private long nowMillis;
     private boolean isReplica;
@@ -53,6 +61,14 @@ public final class Keyspace {
     /** {@return the time that the present command sees, in milliseconds since 1970} */
     public long nowMillis() {
         return nowMillis;
+    }
+
+    public Packing packing() {
+        return packing;
+    }
+
+    public void setPacking(Packing limits) {
+        packing = limits;
     }
 
     /** Sets whether the database leaves it to a master to delete keys whose time is over. */
@@ -84,7 +100,7 @@ public final class Keyspace {
      * @throws CommandException if the value has another type
      */
     public <T extends Value> Optional<T> find(Bytes key, Class<T> type) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         if (entry == null) {
             return Optional.empty();
         }
@@ -92,7 +108,7 @@ public final class Keyspace {
             throw CommandException.wrongType();
         }
         if (isTouching) {
-            entry.lastUseMillis = nowMillis;
+            entry.use(nowMillis);
         }
         return Optional.of(type.cast(entry.value));
     }
@@ -105,20 +121,20 @@ public final class Keyspace {
     public <T extends Value> T findOrAdd(Bytes key, Class<T> type, Supplier<T> added) {
         return find(key, type).orElseGet(() -> {
             T value = added.get();
-            store(key, new Entry(value, nowMillis));
+            store(key, new KeyEntry(value, nowMillis));
             return value;
         });
     }
 
     /** Gives a key this value. The key then never expires. */
     public void put(Bytes key, Value value) {
-        store(key, new Entry(value, nowMillis));
+        store(key, new KeyEntry(value, nowMillis));
         changed(key);
     }
 
     /** Gives a key this value. The key keeps its expiry. */
     public void replace(Bytes key, Value value) {
-        Entry present = live(key);
+        KeyEntry present = live(key);
         if (present == null) {
             put(key, value);
         } else {
@@ -129,16 +145,18 @@ public final class Keyspace {
 
     /** Must be called after a value was changed in place. Deletes the key if the value is empty. */
     public void changed(Bytes key) {
-        Entry entry = entries.get(key);
+        KeyEntry entry = entries.get(key);
         if (entry != null && entry.value.isEmpty()) {
             drop(key);
+        } else if (entry != null) {
+            measure(key, entry);
         }
         listener.changed(key);
     }
 
     /** Moves the value and the expiry of a key to another key, which can be in another database. */
     public void move(Bytes key, Keyspace target, Bytes targetKey) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         if (entry != null) {
             remove(key);
             target.add(targetKey, entry.value, entry.expiryMillis);
@@ -147,14 +165,14 @@ public final class Keyspace {
 
     /** Gives another key, which can be in another database, a copy of the value and the expiry of a key. */
     public void copy(Bytes key, Keyspace target, Bytes targetKey) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         if (entry != null) {
             target.add(targetKey, entry.value.copy(), entry.expiryMillis);
         }
     }
 
     private void add(Bytes key, Value value, long expiryMillis) {
-        Entry added = new Entry(value, nowMillis);
+        KeyEntry added = new KeyEntry(value, nowMillis);
         added.expiryMillis = expiryMillis;
         store(key, added);
         listener.changed(key);
@@ -162,12 +180,18 @@ public final class Keyspace {
 
     /** Exchanges all keys with another database. */
     public void swap(Keyspace other) {
-        ScannableMap<Entry> own = entries;
+        ScannableMap<KeyEntry> own = entries;
         entries = other.entries;
         other.entries = own;
-        ScannableMap<Entry> ownExpiring = expiring;
+        ScannableMap<KeyEntry> ownExpiring = expiring;
         expiring = other.expiring;
         other.expiring = ownExpiring;
+        Set<Bytes> ownHashes = withExpiringFields;
+        withExpiringFields = other.withExpiringFields;
+        other.withExpiringFields = ownHashes;
+        long ownBytes = memoryBytes;
+        memoryBytes = other.memoryBytes;
+        other.memoryBytes = ownBytes;
         for (Bytes key : own.keys()) {
             listener.changed(key);
             other.listener.changed(key);
@@ -193,17 +217,25 @@ public final class Keyspace {
         return true;
     }
 
+    /** Deletes a key because the memory is full. */
+    public void evict(Bytes key) {
+        drop(key);
+        listener.evicted(key);
+    }
+
     /** Deletes all keys. */
     public void clear() {
         List<Bytes> keys = entries.keys();
         entries.clear();
         expiring.clear();
+        withExpiringFields.clear();
+        memoryBytes = 0;
         keys.forEach(listener::changed);
     }
 
     /** {@return when a key expires, in milliseconds since 1970; empty if it never expires or does not exist} */
     public OptionalLong expiry(Bytes key) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         return entry == null || entry.expiryMillis == NEVER
                 ? OptionalLong.empty()
                 : OptionalLong.of(entry.expiryMillis);
@@ -225,7 +257,7 @@ public final class Keyspace {
     }
 
     private void setExpiry(Bytes key, long millis) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         if (entry != null) {
             entry.expiryMillis = millis;
             store(key, entry);
@@ -235,25 +267,53 @@ public final class Keyspace {
 
     /** The key counts as used now. Returns whether it exists. */
     public boolean touch(Bytes key) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         if (entry != null) {
-            entry.lastUseMillis = nowMillis;
+            entry.use(nowMillis);
         }
         return entry != null;
     }
 
     /** {@return how long no command has used the value of a key; 0 if the key is missing} */
     public long idleMillis(Bytes key) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         return entry == null ? 0 : nowMillis - entry.lastUseMillis;
     }
 
     /** Sets for how long no command has used the value of an existing key. */
     public void setIdle(Bytes key, long millis) {
-        Entry entry = live(key);
+        KeyEntry entry = live(key);
         if (entry != null) {
             entry.lastUseMillis = nowMillis - millis;
         }
+    }
+
+    /** {@return the logarithmic counter of the uses of a key, from 0 to 255} */
+    public long frequency(Bytes key) {
+        KeyEntry entry = live(key);
+        return entry == null ? 0 : Math.round(entry.frequencyAt(nowMillis));
+    }
+
+    public void setFrequency(Bytes key, long frequency) {
+        KeyEntry entry = live(key);
+        if (entry != null) {
+            entry.frequency = (double) frequency;
+        }
+    }
+
+    /** {@return about how many bytes a real server needs for all keys} */
+    public long memoryBytes() {
+        return memoryBytes;
+    }
+
+    /** {@return about how many bytes a real server needs for one key} */
+    public static long memoryBytes(Bytes key, Value value) {
+        return KEY_OVERHEAD_BYTES + key.length() + value.memoryBytes();
+    }
+
+    /** {@return any key, or any key with an expiry; its time can be over} */
+    public Optional<Bytes> sample(RandomGenerator random, boolean needsExpiry) {
+        return (needsExpiry ? expiring : entries).randomKey(random);
     }
 
     /** {@return the keys whose time is not over, in no useful order} */
@@ -293,6 +353,9 @@ public final class Keyspace {
 
     /** Deletes the expired keys of a few samples. So among many keys that live long, an expired key can stay for minutes, as in Redis. */
     public void deleteExpired(HashOrder order) {
+        if (!isReplica && !withExpiringFields.isEmpty()) {
+            List.copyOf(withExpiringFields).forEach(this::live);
+        }
         for (int sample = 0; sample < MOST_SAMPLES && !isReplica && expiring.size() > 0; sample++) {
             ScannableMap.Page page = expiring.scan(expiryCursor, SAMPLE_KEYS, order);
             expiryCursor = page.cursor();
@@ -306,8 +369,17 @@ public final class Keyspace {
         }
     }
 
-    private void store(Bytes key, Entry entry) {
+    private void store(Bytes key, KeyEntry entry) {
+        KeyEntry former = entries.get(key);
         entries.put(key, entry);
+        if (former == null) {
+            listener.added(key);
+        } else if (former != entry) {
+            memoryBytes -= former.countedBytes;
+            entry.frequency = former.frequencyAt(nowMillis);
+            entry.use(nowMillis);
+        }
+        measure(key, entry);
         if (entry.expiryMillis == NEVER) {
             expiring.remove(key);
         } else {
@@ -315,16 +387,32 @@ public final class Keyspace {
         }
     }
 
+    private void measure(Bytes key, KeyEntry entry) {
+        entry.value.pack(packing);
+        memoryBytes -= entry.countedBytes;
+        entry.countedBytes = memoryBytes(key, entry.value);
+        memoryBytes += entry.countedBytes;
+        if (entry.value instanceof HashValue hash && hash.hasExpiries()) {
+            withExpiringFields.add(key);
+        }
+    }
+
     private void drop(Bytes key) {
+        KeyEntry entry = entries.get(key);
+        memoryBytes -= entry == null ? 0 : entry.countedBytes;
+        withExpiringFields.remove(key);
         entries.remove(key);
         expiring.remove(key);
     }
 
     /** {@return the entry of a key whose time is not over} */
-    private @Nullable Entry live(Bytes key) {
-        Entry entry = entries.get(key);
-        if (entry == null || isObeying || entry.expiryMillis == NEVER || entry.expiryMillis > nowMillis) {
+    private @Nullable KeyEntry live(Bytes key) {
+        KeyEntry entry = entries.get(key);
+        if (entry == null || isObeying) {
             return entry;
+        }
+        if (entry.expiryMillis == NEVER || entry.expiryMillis > nowMillis) {
+            return entry.value instanceof HashValue hash ? withoutExpiredFields(key, entry, hash) : entry;
         }
         if (!isReplica) {
             drop(key);
@@ -333,15 +421,24 @@ public final class Keyspace {
         return null;
     }
 
-    private static final class Entry {
-
-        private Value value;
-        private long expiryMillis = NEVER;
-        private long lastUseMillis;
-
-        Entry(Value value, long nowMillis) {
-            this.value = value;
-            this.lastUseMillis = nowMillis;
+    /** A replica shows a copy, because only its master deletes the fields. */
+    private @Nullable KeyEntry withoutExpiredFields(Bytes key, KeyEntry entry, HashValue hash) {
+        List<Bytes> expired = hash.expiredFields(nowMillis);
+        if (expired.isEmpty()) {
+            return entry;
         }
+        HashValue rest = isReplica ? hash.copy() : hash;
+        expired.forEach(rest::remove);
+        if (isReplica) {
+            KeyEntry shown = new KeyEntry(rest, nowMillis);
+            shown.expiryMillis = entry.expiryMillis;
+            return rest.isEmpty() ? null : shown;
+        }
+        measure(key, entry);
+        if (rest.isEmpty()) {
+            drop(key);
+        }
+        listener.fieldsExpired(key, expired, rest.isEmpty());
+        return entries.get(key);
     }
 }

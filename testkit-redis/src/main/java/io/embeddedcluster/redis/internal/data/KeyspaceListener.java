@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.data;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import java.util.List;
 
 /** Learns what happens to the keys of a database. */
 public interface KeyspaceListener {
@@ -13,4 +14,13 @@ public interface KeyspaceListener {
 
     /** The key was deleted because its time was over. */
     void expired(Bytes key);
+
+    /** Fields of a hash were deleted because their time was over. */
+    default void fieldsExpired(Bytes key, List<Bytes> fields, boolean isKeyDeleted) {}
+
+    /** The key was deleted because the memory was full. */
+    default void evicted(Bytes key) {}
+
+    /** The key is new. */
+    default void added(Bytes key) {}
 }

@@ -12,13 +12,17 @@ import java.util.List;
  */
 public final class ListValue extends AbstractList<Bytes> implements Value {
 
-    private static final int MOST_PACKED_BYTES = 8 << 10;
+    private static final int SMALLEST_BLOCK_BYTES = 4 << 10;
+    private static final int BLOCK_HEADER_BYTES = 7;
     private static final int ELEMENT_OVERHEAD_BYTES = 2;
 
     /** The first elements, in reverse order. */
     private List<Bytes> front = new ArrayList<>();
     /** The other elements. */
     private List<Bytes> back = new ArrayList<>();
+
+    private long contentBytes;
+    private boolean isPacked = true;
 
     @Override
     public String typeName() {
@@ -27,12 +31,21 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public String encoding() {
-        return stream()
-                                .mapToLong(element -> element.length() + ELEMENT_OVERHEAD_BYTES)
-                                .sum()
-                        <= MOST_PACKED_BYTES
-                ? "listpack"
-                : "quicklist";
+        return isPacked ? "listpack" : "quicklist";
+    }
+
+    /** Only a list is packed again, when it has shrunk to half of the limit. */
+    @Override
+    public void pack(Packing limits) {
+        long size = limits.listSize();
+        long mostBytes = (long) SMALLEST_BLOCK_BYTES << (size < 0 ? Math.min(-size - 1, 4) : 1);
+        int factor = isPacked ? 1 : 2;
+        isPacked = memoryBytes() * factor <= mostBytes && (size < 0 || (long) size() * factor <= Math.max(1, size));
+    }
+
+    @Override
+    public long memoryBytes() {
+        return BLOCK_HEADER_BYTES + contentBytes + (long) ELEMENT_OVERHEAD_BYTES * size();
     }
 
     @Override
@@ -61,6 +74,7 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public Bytes set(int index, Bytes element) {
+        contentBytes += element.length() - get(index).length();
         return index < front.size()
                 ? front.set(front.size() - 1 - index, element)
                 : back.set(index - front.size(), element);
@@ -68,6 +82,7 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public void add(int index, Bytes element) {
+        contentBytes += element.length();
         if (index < front.size() || index == 0) {
             front.add(front.size() - index, element);
         } else {
@@ -77,6 +92,7 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public Bytes remove(int index) {
+        contentBytes -= get(index).length();
         if ((index == 0 && front.isEmpty()) || (index == size() - 1 && back.isEmpty())) {
             balance();
         }

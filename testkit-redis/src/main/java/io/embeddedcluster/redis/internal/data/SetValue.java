@@ -10,13 +10,15 @@ import java.util.random.RandomGenerator;
 /** Different members. A small set of integers is sorted. A set that was large once, or had another member, is never sorted again. */
 public final class SetValue implements Value {
 
-    private static final int MOST_SORTED_MEMBERS = 512;
-    private static final int MOST_PACKED_MEMBERS = 128;
-    private static final int LONGEST_PACKED_BYTES = 64;
+    private static final int MEMBER_OVERHEAD_BYTES = 32;
 
     private final ScannableMap<Bytes> members = new ScannableMap<>();
     private final HashOrder order;
     private boolean isSorted = true;
+    private boolean isPacked = true;
+    private Packing limits = Packing.USUAL;
+    private long contentBytes;
+    private int longestBytes;
 
     /** @param order of the members when the set is not sorted */
     public SetValue(HashOrder order) {
@@ -38,10 +40,22 @@ public final class SetValue implements Value {
         if (isSorted) {
             return "intset";
         }
-        return size() <= MOST_PACKED_MEMBERS
-                        && members.keys().stream().allMatch(member -> member.length() <= LONGEST_PACKED_BYTES)
-                ? "listpack"
-                : "hashtable";
+        return isPacked ? "listpack" : "hashtable";
+    }
+
+    @Override
+    public void pack(Packing ofServer) {
+        limits = ofServer;
+        if (isSorted && size() > limits.sortedIntegerCount()) {
+            isSorted = false;
+            isPacked = false;
+        }
+        isPacked &= isSorted || limits.set().allows(size(), longestBytes);
+    }
+
+    @Override
+    public long memoryBytes() {
+        return contentBytes + (long) size() * (isPacked ? 2 : MEMBER_OVERHEAD_BYTES);
     }
 
     @Override
@@ -73,13 +87,16 @@ public final class SetValue implements Value {
             return false;
         }
         members.put(member, member);
-        isSorted &=
-                members.size() <= MOST_SORTED_MEMBERS && Numbers.whole(member).isPresent();
+        isSorted &= Numbers.whole(member).isPresent();
+        contentBytes += member.length();
+        longestBytes = Math.max(longestBytes, member.length());
+        pack(limits);
         return true;
     }
 
     /** Removes a member, and returns whether it was there. */
     public boolean remove(Bytes member) {
+        contentBytes -= contains(member) ? member.length() : 0;
         return members.remove(member);
     }
 

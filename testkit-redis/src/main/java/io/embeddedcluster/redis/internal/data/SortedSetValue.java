@@ -15,11 +15,14 @@ public final class SortedSetValue implements Value, Scores {
 
     private static final Bytes ZADD = Bytes.of("ZADD");
     private static final int MEMBERS_PER_COMMAND = 64;
-    private static final int MOST_COMPACT_MEMBERS = 128;
-    private static final int LONGEST_COMPACT_MEMBER = 64;
+    private static final int MEMBER_OVERHEAD_BYTES = 80;
 
     private final ScannableMap<ScoredMember> members = new ScannableMap<>();
     private RankTree sorted = RankTree.EMPTY;
+    private boolean isPacked = true;
+    private Packing limits = Packing.USUAL;
+    private long contentBytes;
+    private int longestBytes;
 
     @Override
     public String typeName() {
@@ -33,7 +36,18 @@ public final class SortedSetValue implements Value, Scores {
 
     @Override
     public String encoding() {
-        return isCompact() ? "listpack" : "skiplist";
+        return isPacked ? "listpack" : "skiplist";
+    }
+
+    @Override
+    public void pack(Packing ofServer) {
+        limits = ofServer;
+        isPacked &= limits.sortedSet().allows(size(), longestBytes);
+    }
+
+    @Override
+    public long memoryBytes() {
+        return contentBytes + (long) size() * (isPacked ? Double.BYTES : MEMBER_OVERHEAD_BYTES);
     }
 
     @Override
@@ -41,6 +55,8 @@ public final class SortedSetValue implements Value, Scores {
         SortedSetValue copy = new SortedSetValue();
         members().forEach(member -> copy.members.put(member.member(), member));
         copy.sorted = sorted;
+        copy.isPacked = isPacked;
+        copy.contentBytes = contentBytes;
         return copy;
     }
 
@@ -65,6 +81,9 @@ public final class SortedSetValue implements Value, Scores {
         ScoredMember added = new ScoredMember(member, score + 0.0);
         members.put(member, added);
         sorted = sorted.with(added);
+        contentBytes += present == null ? member.length() : 0;
+        longestBytes = Math.max(longestBytes, member.length());
+        pack(limits);
     }
 
     /** Removes a member, and returns whether it was there. */
@@ -74,6 +93,7 @@ public final class SortedSetValue implements Value, Scores {
             return false;
         }
         members.remove(member);
+        contentBytes -= member.length();
         sorted = sorted.without(present);
         return true;
     }
@@ -122,19 +142,13 @@ public final class SortedSetValue implements Value, Scores {
      * @param order of the members, unless the page has all of them
      */
     public Page scan(long cursor, long count, HashOrder order) {
-        if (isCompact()) {
+        if (isPacked) {
             return new Page(0, members());
         }
         ScannableMap.Page page = members.scan(cursor, count, order);
         return new Page(
                 page.cursor(),
                 page.keys().stream().map(members::get).filter(Objects::nonNull).toList());
-    }
-
-    /** {@return whether a real server keeps the members in one block of memory, and so reads them all at once} */
-    private boolean isCompact() {
-        return size() <= MOST_COMPACT_MEMBERS
-                && members().stream().allMatch(member -> member.member().length() <= LONGEST_COMPACT_MEMBER);
     }
 
     @Override

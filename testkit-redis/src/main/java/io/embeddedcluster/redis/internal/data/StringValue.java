@@ -108,6 +108,11 @@ public final class StringValue implements Value {
     }
 
     @Override
+    public long memoryBytes() {
+        return length;
+    }
+
+    @Override
     public Value copy() {
         return new StringValue(bytes());
     }

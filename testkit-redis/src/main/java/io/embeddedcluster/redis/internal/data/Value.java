@@ -12,6 +12,12 @@ public interface Value {
     /** {@return whether the key is deleted, because nothing is left} */
     boolean isEmpty();
 
+    /** {@return about how many bytes a real server needs for it} This takes constant time. */
+    long memoryBytes();
+
+    /** Sets the limits of the server. A value that is too large for one block of memory stays unpacked. */
+    default void pack(Packing limits) {}
+
     /** {@return an independent value with the same content} */
     Value copy();
 

@@ -4,6 +4,7 @@ import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 
 /** All data of a server at one moment, as effects that give the same data to an empty server. */
@@ -16,11 +17,14 @@ public final class Snapshot {
     /**
      * Returns the bytes of the effects.
      *
+     * @param libraries the code of the functions
      * @param last the effects of the last group
      */
-    public static ByteBuffer of(List<Keyspace> databases, List<Effect> last) {
+    public static ByteBuffer of(List<Keyspace> databases, Collection<Bytes> libraries, List<Effect> last) {
         EffectWriter writer = new EffectWriter();
         ByteArrayOutputStream written = new ByteArrayOutputStream();
+        libraries.forEach(
+                code -> written.writeBytes(write(writer, 0, List.of(Bytes.of("FUNCTION"), Bytes.of("LOAD"), code))));
         for (int i = 0; i < databases.size(); i++) {
             Keyspace keys = databases.get(i);
             int database = i;

@@ -26,10 +26,14 @@ public final class ValuePayload {
 
     /** {@return the payload of a value} */
     public static Bytes of(Value value) {
+        return of(value.toCommands(KEY));
+    }
+
+    /** {@return the payload of any lists of words} */
+    public static Bytes of(List<List<Bytes>> lists) {
         ByteArrayOutputStream commands = new ByteArrayOutputStream();
-        value.toCommands(KEY)
-                .forEach(command ->
-                        commands.writeBytes(EffectWriter.command(command).array()));
+        lists.forEach(
+                command -> commands.writeBytes(EffectWriter.command(command).array()));
         return Bytes.wrap(ByteBuffer.allocate(commands.size() + TRAILER_BYTES)
                 .put(commands.toByteArray())
                 .putShort(VERSION)

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Asks the nodes of a running cluster on their event loops. */
@@ -28,7 +29,10 @@ final class LiveServers implements Servers {
     private final LiveNodes live;
     private final List<NodeSlot<RedisNode>> slots;
 
-    LiveServers(LiveNodes live, List<NodeSlot<RedisNode>> slots) {
+    private final Supplier<Topology> topology;
+
+    LiveServers(LiveNodes live, List<NodeSlot<RedisNode>> slots, Supplier<Topology> topology) {
+        this.topology = topology;
         this.live = live;
         this.slots = slots;
     }
@@ -46,8 +50,10 @@ final class LiveServers implements Servers {
 
     @Override
     public List<ServerView> views() {
+        Optional<NodeName> chosen = topology.get().chosenMaster();
         return slots.stream()
                 .flatMap(slot -> ask(slot, Inspection::view).stream())
+                .map(view -> chosen.stream().allMatch(view.node()::equals) ? view : view.replaced())
                 .toList();
     }
 

@@ -6,12 +6,10 @@ import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
-import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
@@ -25,12 +23,13 @@ import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
+import io.embeddedcluster.redis.internal.sentinel.SentinelRules;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
 import io.embeddedcluster.redis.internal.slots.NodeAddress;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +41,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Runs a Redis server and its replicas, or a cluster of servers. */
+/** Runs a Redis server with its replicas and sentinels, or a cluster of servers. */
 public final class RedisEngine extends ServersEngine {
 
     private static final int BUS_PORT_DISTANCE = 10_000;
@@ -53,38 +51,24 @@ public final class RedisEngine extends ServersEngine {
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(5);
 
     private final List<NodeSlot<RedisNode>> slots = new ArrayList<>();
-    private final List<NodeControl> nodes = new ArrayList<>();
+    private final List<NodeSlot<RedisNode>> sentinels = new ArrayList<>();
     private final List<ClusterPlan.Seat> firstSeats = new ArrayList<>();
     private final List<FrozenTopology> frozenTopologies = new ArrayList<>();
-    private final boolean isCluster;
-    private final boolean hasAppendOnlyFile;
+
     private final WriteLedger ledger = new WriteLedger();
     private final RedisChecker checker;
     private final RedisRecording recording;
     private final RedisHistory history;
 
-    /** @param seed of all random numbers; 0 for a random seed */
-    public RedisEngine(long seed) {
-        this(seed, 0, Map.of());
+    /** Starts the nodes. Returns when they serve all keys, and the replicas have the data of their masters. */
+    public RedisEngine(ServerPlan plan) {
+        this(new LiveNodes(LiveNodes.seedFor(plan.seed())), plan);
     }
 
-    /**
-     * Starts a master with replicas, which are the nodes after the first. Returns when they have its data.
-     *
-     * @param seed of all random numbers; 0 for a random seed
-     * @param replicas how many servers copy the first one
-     * @param parameters for the configuration of each server, by name
-     */
-    public RedisEngine(long seed, int replicas, Map<String, String> parameters) {
-        this(new LiveNodes(LiveNodes.seedFor(seed)), replicas, parameters);
-    }
-
-    private RedisEngine(LiveNodes live, int replicas, Map<String, String> parameters) {
-        super(live);
-        this.isCluster = false;
-        this.hasAppendOnlyFile = "yes".equalsIgnoreCase(parameters.get("appendonly"));
+    private RedisEngine(LiveNodes live, ServerPlan plan) {
+        super(live, plan);
         this.recording = new RedisRecording(live.journal()::tick);
-        LiveServers servers = new LiveServers(live, slots);
+        LiveServers servers = new LiveServers(live, slots, this::topology);
         this.checker = new RedisChecker(ledger, servers);
         this.history = new RedisHistory(
                 live,
@@ -92,55 +76,17 @@ public final class RedisEngine extends ServersEngine {
                 ledger,
                 servers,
                 new QueueCheck(recording.queues().log(), new LiveQueues(recording.queues(), slots, this::topology)));
-        for (int index = 0; index <= replicas; index++) {
-            Map<String, String> own = new TreeMap<>(parameters);
-            if (index > 0) {
-                InetSocketAddress master = slots.get(0).address();
-                own.put("replicaof", master.getHostString() + " " + master.getPort());
+        for (int index = 0; index < plan.serverCount() + plan.sentinels().count(); index++) {
+            (index < plan.serverCount() ? slots : sentinels).add(add(live, index));
+        }
+        if (plan.isCluster()) {
+            ClusterPlan cluster = new ClusterPlan(
+                    slots.stream().map(RedisEngine::busAddress).toList(),
+                    plan.masterCount(),
+                    new RandomStreams(live.seed()).stream("ids"));
+            for (int index = 0; index < plan.serverCount(); index++) {
+                firstSeats.add(cluster.seat(index));
             }
-            add(live, own, Optional::empty);
-        }
-        start(live);
-    }
-
-    /**
-     * Starts a cluster. Returns when its nodes serve all slots.
-     *
-     * @param seed of all random numbers; 0 for a random seed
-     * @param masters how many of the nodes are masters; 0 if no node knows another one, so that a user can connect them
-     * @param count how many nodes there are. Those after the masters are replicas, one for each master in turn
-     * @param parameters for the configuration of each server, by name
-     */
-    public static RedisEngine cluster(long seed, int masters, int count, Map<String, String> parameters) {
-        return new RedisEngine(new LiveNodes(LiveNodes.seedFor(seed)), masters, count, parameters);
-    }
-
-    private RedisEngine(LiveNodes live, int masters, int count, Map<String, String> parameters) {
-        super(live);
-        this.isCluster = true;
-        this.hasAppendOnlyFile = "yes".equalsIgnoreCase(parameters.get("appendonly"));
-        this.recording = new RedisRecording(live.journal()::tick);
-        LiveServers servers = new LiveServers(live, slots);
-        this.checker = new RedisChecker(ledger, servers);
-        this.history = new RedisHistory(
-                live,
-                recording,
-                ledger,
-                servers,
-                new QueueCheck(recording.queues().log(), new LiveQueues(recording.queues(), slots, this::topology)));
-        Map<String, String> own = new TreeMap<>(parameters);
-        own.put("cluster-enabled", "yes");
-        own.put("databases", "1"); // observed: a node of a cluster replaces the value of its configuration
-        for (int i = 0; i < count; i++) {
-            int index = i;
-            AtomicInteger starts = new AtomicInteger();
-            add(live, own, () -> Optional.of(seat(live.seed(), index, starts.incrementAndGet())));
-        }
-        List<NodeAddress> addresses =
-                slots.stream().map(RedisEngine::busAddress).toList();
-        ClusterPlan plan = new ClusterPlan(addresses, masters, new RandomStreams(live.seed()).stream("ids"));
-        for (int index = 0; index < count; index++) {
-            firstSeats.add(plan.seat(index));
         }
         start(live);
     }
@@ -161,30 +107,70 @@ public final class RedisEngine extends ServersEngine {
         return new NodeAddress(slot.address().getHostString(), port, busPort);
     }
 
-    private void add(LiveNodes live, Map<String, String> parameters, Supplier<Optional<ClusterPlan.Seat>> seat) {
-        int index = slots.size();
+    private NodeSlot<RedisNode> add(LiveNodes live, int index) {
+        boolean isServer = index < plan().serverCount();
+        AtomicInteger starts = new AtomicInteger();
         frozenTopologies.add(new FrozenTopology());
-        slots.add(live.add(
-                NodeName.of("redis", index + 1),
+        NodeSlot<RedisNode> slot = live.add(
+                nameOf(index),
                 0,
                 new DiskPolicy(DiskSpace.unlimited(), false),
                 host -> new RedisNode(
                         host,
                         new NodeSetup(
-                                new Settings(parameters),
-                                this::find,
-                                reason -> slots.get(index).endNow(false, reason),
+                                new Settings(
+                                        isServer
+                                                ? config(index)
+                                                : Map.of(
+                                                        "requirepass",
+                                                        plan().sentinels()
+                                                                .password()
+                                                                .orElse(""))),
+                                (address, port) -> find(live, address, port),
+                                reason -> live.slots().get(index).endNow(false, reason),
                                 ledger,
-                                seat.get(),
+                                isCluster()
+                                        ? Optional.of(seat(live.seed(), index, starts.incrementAndGet()))
+                                        : Optional.empty(),
                                 frozenTopologies.get(index),
-                                recording))));
-        nodes.add(new SlotControl(index + 1, slots.get(index)));
+                                recording,
+                                isServer ? plan().users() : List.of(),
+                                plan().hasSentinels(),
+                                isServer ? Optional.empty() : Optional.of(sentinelSeat()))));
+        register(slot);
+        return slot;
+    }
+
+    private Map<String, String> config(int index) {
+        Map<String, String> config = new TreeMap<>(plan().config());
+        if (isCluster()) {
+            config.put("cluster-enabled", "yes");
+            config.put("databases", "1"); // observed: a node of a cluster replaces the value of its configuration
+        } else if (index > 0) {
+            config.put(
+                    "replicaof",
+                    LiveNodes.ADDRESS + " " + slots.get(0).address().getPort());
+        }
+        return config;
+    }
+
+    private SentinelSeat sentinelSeat() {
+        return new SentinelSeat(
+                plan().sentinels(), ports(slots), ports(sentinels), plan().operatorLogin(), new SentinelRules());
+    }
+
+    private static List<Integer> ports(List<NodeSlot<RedisNode>> some) {
+        return some.stream().map(slot -> slot.address().getPort()).toList();
     }
 
     private void start(LiveNodes live) {
         slots.forEach(NodeSlot::start);
         live.await("all servers have their data", this::areAllReady);
         live.await("all masters know that their replicas have the data", this::areAllReady);
+        if (plan().hasSentinels()) {
+            sentinels.forEach(NodeSlot::start);
+            live.await("the sentinels watch all nodes", this::hasRecovered);
+        }
         live.markUp();
     }
 
@@ -195,8 +181,8 @@ public final class RedisEngine extends ServersEngine {
     }
 
     /** {@return the node that listens at an address} */
-    private Optional<NodeName> find(String host, int port) {
-        return slots.stream()
+    private static Optional<NodeName> find(LiveNodes live, String host, int port) {
+        return live.slots().stream()
                 .filter(slot -> slot.address().getPort() == port
                         && (slot.address().getHostString().equals(host) || host.equals("localhost")))
                 .map(NodeSlot::name)
@@ -214,28 +200,30 @@ public final class RedisEngine extends ServersEngine {
     }
 
     @Override
-    public List<NodeControl> nodes() {
-        return List.copyOf(nodes);
-    }
-
-    @Override
     public boolean writesToDisks() {
-        return hasAppendOnlyFile;
+        return "yes".equalsIgnoreCase(plan().config().get("appendonly"));
     }
 
     @Override
-    public boolean isCluster() {
-        return isCluster;
+    public long evict(Predicate<Bytes> keys) {
+        return slots.stream()
+                .mapToLong(
+                        slot -> slot.ask("evict keys", node -> node.evict(keys)).orElse(0L))
+                .sum();
     }
 
     @Override
     public Topology topology() {
-        return new Topology(slots.stream().<Topology.Server>map(OwnServer::new).toList());
+        return new Topology(
+                slots.stream().<Topology.Server>map(OwnServer::new).toList(),
+                new Sentinels(
+                        sentinels.stream().map(OwnServer::new).toList(),
+                        plan().sentinels().masterName()));
     }
 
     @Override
     public Disturbance freezeTopology(String node) {
-        if (!isCluster) {
+        if (!isCluster()) {
             throw new IllegalStateException(node + " has no topology (expected: a node of a Redis Cluster)");
         }
         int index = slots.stream().map(slot -> slot.name().value()).toList().indexOf(node);

@@ -62,6 +62,7 @@ final class RedisHistory implements History {
     }
 
     private void forgetWrites() {
+        ledger.forgetEvictions();
         earlierCounts = ledger.writes().stream().collect(Collectors.toMap(NodeWrites::node, NodeWrites::count));
     }
 

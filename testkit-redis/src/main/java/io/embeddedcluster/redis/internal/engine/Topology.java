@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
@@ -23,8 +24,18 @@ public final class Topology {
 
     private final List<Server> servers;
 
-    /** One server of any engine. Its answers are empty if it is down or paused. */
-    public interface Server {
+    private final Sentinels sentinels;
+
+    /** A server or a sentinel of any engine. Its answers are empty if it is down or paused. */
+    @FunctionalInterface
+    public interface Node {
+
+        /** {@return the reply to a command of an operator, which no fault of clients hits; empty if the node ends meanwhile} */
+        Optional<Reply> run(List<Bytes> request);
+    }
+
+    /** A node with data. */
+    public interface Server extends Node {
 
         /** {@return the node of the server} */
         NodeSlot<?> slot();
@@ -34,9 +45,6 @@ public final class Topology {
 
         /** {@return the master of a slot, in the opinion of this server} */
         Optional<SlotOwner> ownerOf(int number);
-
-        /** {@return the reply to a command of an operator, which no fault of clients hits; empty if the server ends meanwhile} */
-        Optional<Reply> run(List<Bytes> request);
 
         /** {@return the port to which another server sends the keys of {@code MIGRATE}} */
         default int migrationPort() {
@@ -55,8 +63,22 @@ public final class Topology {
     }
 
     /** Makes the topology of these servers. */
-    public Topology(List<Server> servers) {
+    public Topology(List<Server> servers, Sentinels sentinels) {
         this.servers = servers;
+        this.sentinels = sentinels;
+    }
+
+    /** {@return the sentinels, which can be none} */
+    public Sentinels sentinels() {
+        return sentinels;
+    }
+
+    /** {@return the master in the opinion of the sentinels; empty if no sentinel answers} */
+    Optional<NodeName> chosenMaster() {
+        return sentinels
+                .master()
+                .flatMap(this::numberOf)
+                .map(number -> server(number).slot().name());
     }
 
     /** {@return the server with this number} */
@@ -64,12 +86,15 @@ public final class Topology {
         return servers.get(number - 1);
     }
 
-    /** {@return the number of the master that owns a slot; without a cluster, the number of the first master} */
+    /** {@return the number of the master that owns a slot; without a cluster, of the master that the sentinels or the first server name} */
     public Optional<Integer> masterOfSlot(int slot) {
-        return servers.stream()
-                .flatMap(server -> server.ownerOf(slot).stream())
-                .max(Comparator.comparingLong(SlotOwner::configEpoch))
-                .flatMap(owner -> numberOf(owner.address()));
+        return sentinels
+                .master()
+                .or(() -> servers.stream()
+                        .flatMap(server -> server.ownerOf(slot).stream())
+                        .max(Comparator.comparingLong(SlotOwner::configEpoch))
+                        .map(SlotOwner::address))
+                .flatMap(this::numberOf);
     }
 
     /** {@return the numbers of the servers that copy the master at this address} */
@@ -103,9 +128,14 @@ public final class Topology {
                 && roles.values().stream().allMatch(ServerRole::isOk);
     }
 
-    private static BitSet servedSlots(Map<Integer, ServerRole> roles) {
+    private BitSet servedSlots(Map<Integer, ServerRole> roles) {
         BitSet served = new BitSet(HashSlot.COUNT);
-        roles.values().forEach(role -> role.slots().forEach(range -> served.set(range.from(), range.to() + 1)));
+        Optional<String> chosen = sentinels.master();
+        roles.entrySet().stream()
+                .filter(each -> chosen.stream()
+                        .allMatch(
+                                address -> address.equals(server(each.getKey()).address()) && sentinels.name(address)))
+                .forEach(each -> each.getValue().slots().forEach(range -> served.set(range.from(), range.to() + 1)));
         return served;
     }
 
@@ -113,6 +143,7 @@ public final class Topology {
     public boolean hasRecovered() {
         Map<Integer, ServerRole> roles = roles();
         return isFullyReplicated()
+                && sentinels.watch(sentinels.master().orElse(""))
                 && (roles.values().stream().allMatch(ServerRole::isOk)
                         || roles.values().stream()
                                 .anyMatch(role -> role.master().isEmpty()
@@ -125,6 +156,8 @@ public final class Topology {
         Map<Integer, ServerRole> now = roles();
         return now.size() == servers.size()
                 && !hasReplacedMaster(now)
+                && sentinels.master().stream()
+                        .allMatch(master -> replicasOf(master, now).size() == servers.size() - 1)
                 && now.values().stream()
                         .allMatch(role -> role.hasData()
                                 && (role.master().isEmpty()

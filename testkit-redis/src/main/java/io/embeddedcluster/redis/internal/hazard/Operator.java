@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.hazard;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.internal.command.Call;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.node.ServerRole;
@@ -16,10 +17,14 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** Sends the commands of an operator to the servers of either engine. Threading: any thread but an event loop. */
-record Operator(ServersEngine engine, Supplier<List<ClusterNode>> nodes, Layout layout) {
+record Operator(ServersEngine engine, Supplier<List<ClusterNode>> nodes) {
 
     /** The most keys of one reply, and of one {@code MIGRATE}. */
     static final int BATCH_COUNT = 1_000;
+
+    ServerPlan plan() {
+        return engine.plan();
+    }
 
     /**
      * Runs a command.
@@ -94,7 +99,7 @@ record Operator(ServersEngine engine, Supplier<List<ClusterNode>> nodes, Layout 
 
     /** {@return the role of a server; empty if it does not answer} */
     Optional<ServerRole> role(ClusterNode node) {
-        return engine.topology().server(node.id()).role();
+        return nodes.get().contains(node) ? engine.topology().server(node.id()).role() : Optional.empty();
     }
 
     /** {@return whether all servers that answer name this master as the owner of a slot} */

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Lets a master hand its role to a replica without the loss of a write.
+ * Lets a master hand its role to a replica without the loss of a write, or asks a sentinel for a failover.
  *
  * @spec https://redis.io/docs/latest/commands/cluster-failover/ CLUSTER FAILOVER
  * @spec https://redis.io/docs/latest/commands/failover/ FAILOVER
@@ -67,6 +67,12 @@ record PlannedFailover(Operator operator, ClusterNode master) implements Disturb
     private static void request(Operator operator, ClusterNode master, ClusterNode replica) {
         if (operator.engine().isCluster()) {
             operator.send(replica, "CLUSTER", "FAILOVER");
+        } else if (operator.plan().hasSentinels()) {
+            Polling.await(
+                    "a sentinel begins a failover",
+                    ATTEMPT,
+                    () -> !operator.ownerOf(0).equals(master)
+                            || operator.engine().topology().sentinels().failOver());
         } else {
             operator.send(master, "FAILOVER", "TIMEOUT", ATTEMPT.toMillis());
         }
@@ -82,10 +88,10 @@ record PlannedFailover(Operator operator, ClusterNode master) implements Disturb
         return 1;
     }
 
-    /** Servers without a cluster forget their new roles when they restart, and their clients know only the first master. So it gets its role back. */
+    /** Servers without a cluster and sentinels forget their new roles when they restart, and their clients know only the first master. So it gets its role back. */
     @Override
     public void end() {
-        if (!operator.engine().isCluster()) {
+        if (!operator.engine().isCluster() && !operator.plan().hasSentinels()) {
             operator.finish("the failover of " + master.name(), this::handBack);
         }
     }

@@ -5,15 +5,19 @@ import static io.embeddedcluster.internal.hazard.Hazard.Trait.SPARES_INPUT;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.hazard.RequestRole;
 import io.embeddedcluster.internal.hazard.Scene;
+import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.internal.journal.Vocabulary;
 import io.embeddedcluster.redis.internal.command.CommandNames;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.real.InstancePorts;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -21,10 +25,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The moments of the clients of Redis, and the hazards at these moments. */
 final class RedisProduction extends Production {
@@ -43,6 +50,9 @@ final class RedisProduction extends Production {
 
     private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(30);
 
+    private static final Pattern ERROR_CODE = Pattern.compile("\\berror=\"([A-Z]+) ");
+    private static final int MANY_ERRORS = 10;
+
     private final ServerFaults faults;
     private final Operator operator;
 
@@ -55,16 +65,25 @@ final class RedisProduction extends Production {
 
     @Override
     public Map<String, String> properties(Map<String, Integer> ports) {
-        Map<String, String> properties = new LinkedHashMap<>(super.properties(ports));
-        operator.layout().password().ifPresent(known -> properties.put("redis.password", known));
+        ServerPlan plan = operator.plan();
+        if (plan.hasTls() && (plan.isCluster() || plan.hasSentinels())) {
+            throw new UnsupportedOperationException(
+                    "an instance cannot use a Redis Cluster or sentinels with TLS, because the testkit must replace the addresses in their replies (expected: tls = false)");
+        }
+        Map<String, String> properties =
+                operator.engine().properties(node -> LiveNodes.ADDRESS + ":" + ports.get(node.name()));
+        plan.user().ifPresent(known -> properties.put("redis.user", known));
+        plan.password().ifPresent(known -> properties.put("redis.password", known));
+        plan.sentinels().password().ifPresent(known -> properties.put("redis.sentinel.password", known));
         return properties;
     }
 
     @Override
     public Optional<Translator> translator(String node, Map<String, Integer> ports) {
-        return operator.nodes().get().size() == 1 && !operator.engine().isCluster()
+        return operator.plan().hasTls()
+                        || (faults.nodes.get().size() == 1 && !operator.engine().isCluster())
                 ? Optional.empty()
-                : Optional.of(new InstancePorts(otherPorts(operator.nodes().get(), ports)));
+                : Optional.of(new InstancePorts(otherPorts(faults.nodes.get(), ports)));
     }
 
     @Override
@@ -97,6 +116,34 @@ final class RedisProduction extends Production {
     @Override
     public Optional<Boolean> isDrained() {
         return operator.engine().isDrained();
+    }
+
+    /** An application that repeats a refused command for ever often has an old master, or an old script. */
+    @Override
+    public List<String> factsOfUndoneWork() {
+        try {
+            return operator.engine().hasHistory() ? repeatedErrors() : List.of();
+        } catch (IncompleteHistoryException tooLong) {
+            return List.of();
+        }
+    }
+
+    private List<String> repeatedErrors() {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        for (Operation operation : operator.engine().history().operations()) {
+            Matcher error = ERROR_CODE.matcher(operation.detail());
+            if (error.find() && CommandNames.hasKeys(operation.function().toUpperCase(Locale.ROOT))) {
+                counts.merge(
+                        operation.node() + " has answered "
+                                + operation.function().toUpperCase(Locale.ROOT) + " with " + error.group(1),
+                        1,
+                        Integer::sum);
+            }
+        }
+        return counts.entrySet().stream()
+                .filter(each -> each.getValue() >= MANY_ERRORS)
+                .map(each -> each.getKey() + " " + each.getValue() + " times")
+                .toList();
     }
 
     @Override
@@ -143,8 +190,9 @@ final class RedisProduction extends Production {
                         operator.engine().endLeases(address -> true);
                         scene.awaitTakeover();
                     }));
+            hazards.addAll(evictions());
         }
-        if (operator.layout().masterCount() > 1) {
+        if (operator.plan().masterCount() > 1) {
             hazards.add(Hazard.before(
                             "move-slot",
                             4,
@@ -153,24 +201,69 @@ final class RedisProduction extends Production {
                     .does(this::moveSlot)
                     .with(SPARES_INPUT));
         }
-        if (operator.layout().hasReplicas()) {
-            hazards.add(Hazard.before("fail-over", 4, "{node} handed its role to a replica", writes)
-                    .does(this::failOver)
-                    .with(SPARES_INPUT));
-            hazards.add(Hazard.before("lag-replicas", 3, "the replicas of {node} fell one second behind", writes)
-                    .does(this::lagReplicas)
-                    .with(LEAVES_NO_TRACE));
-            if (operator.layout().masterCount() >= 3) {
-                hazards.add(Hazard.before(
-                                "lose-master",
-                                3,
-                                "{node} was cut off from its replicas; it served the request, and died",
-                                writes)
-                        .does(this::loseMaster)
-                        .with(SPARES_INPUT, Hazard.Trait.LOSES_SILENTLY));
-            }
+        if (operator.plan().hasReplicas()) {
+            hazards.addAll(ofReplicas(writes));
         }
         return hazards;
+    }
+
+    private List<Hazard> ofReplicas(Predicate<String> writes) {
+        boolean hasSentinels = operator.plan().hasSentinels();
+        List<Hazard> hazards = new ArrayList<>(List.of(
+                Hazard.before("fail-over", 4, "{node} handed its role to a replica", writes)
+                        .does(this::failOver)
+                        .with(SPARES_INPUT),
+                Hazard.before("lag-replicas", 3, "the replicas of {node} fell one second behind", writes)
+                        .does(this::lagReplicas)
+                        .with(LEAVES_NO_TRACE)));
+        if (hasSentinels || operator.plan().masterCount() >= 3) {
+            hazards.add(Hazard.before(
+                            "lose-master",
+                            3,
+                            "{node} was cut off from its replicas; it served the request, and died",
+                            writes)
+                    .does(this::loseMaster)
+                    .with(SPARES_INPUT, Hazard.Trait.LOSES_SILENTLY));
+        }
+        if (hasSentinels) {
+            hazards.add(Hazard.before(
+                            "cut-off-master",
+                            3,
+                            "{node} was cut off from all other nodes, and served its clients while the sentinels replaced it",
+                            writes)
+                    .does(this::cutOffMaster)
+                    .with(SPARES_INPUT, Hazard.Trait.LOSES_SILENTLY));
+        }
+        return hazards;
+    }
+
+    /** A policy says that production can evict keys, however little data the test has. */
+    private List<Hazard> evictions() {
+        if (operator.plan()
+                .config()
+                .getOrDefault("maxmemory-policy", "noeviction")
+                .equalsIgnoreCase("noeviction")) {
+            return List.of();
+        }
+        return List.of(
+                Hazard.before(
+                                "evict-key",
+                                2,
+                                "the memory of {node} was full, and it evicted the key of the request",
+                                api -> CommandNames.hasKeys(api) && role(api) != RequestRole.RECEIVES)
+                        .does(scene -> operator.engine()
+                                .evict(key -> scene.request().named("key").contains(key.text())))
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT, Hazard.Trait.LOSES_SILENTLY),
+                Hazard.before(
+                                "evict-keys",
+                                2,
+                                "the memory was full, and Redis evicted all keys that its policy allows",
+                                Hazard.anyOf(Hazard.EFFECT))
+                        .does(scene -> {
+                            operator.engine().evict(key -> true);
+                            scene.awaitTakeover();
+                        })
+                        .with(LEAVES_NO_TRACE));
     }
 
     /** A client that does not know that it has a lock cannot release it. So the lock expires soon, instead of after its whole lifetime. */
@@ -179,7 +272,7 @@ final class RedisProduction extends Production {
                 .decides(verdict)
                 .with(LEAVES_NO_TRACE, SPARES_INPUT)
                 .does(scene -> {
-                    if (scene.request().api().matches("SET|EVAL|EVALSHA")) {
+                    if (scene.request().api().matches("SET|EVAL|EVALSHA|FCALL")) {
                         scene.awaitOthers();
                         expire(scene.request());
                     }
@@ -220,6 +313,16 @@ final class RedisProduction extends Production {
         scene.release();
         scene.sleep(ServerFaults.LAG);
         lags.forEach(Fault::close);
+    }
+
+    private void cutOffMaster(Scene scene) {
+        scene.await(FAILOVER_LIMIT, operator.engine()::hasRecovered);
+        ClusterNode master = operator.ownerOf(0);
+        Fault split = faults.isolate(master);
+        try (split) {
+            scene.release();
+            scene.await(FAILOVER_LIMIT, () -> !operator.ownerOf(0).equals(master));
+        }
     }
 
     /** The replicas first get all earlier writes, so the fault loses only the writes from this moment on. */

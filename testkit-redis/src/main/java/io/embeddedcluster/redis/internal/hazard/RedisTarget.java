@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.hazard;
 
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
@@ -22,18 +23,27 @@ final class RedisTarget extends ChaosTarget {
     private final ServerFaults servers;
 
     RedisTarget(Operator operator, ActiveFaults active, ServerFaults faults) {
-        super(operator.engine(), active, faults, operator.nodes());
+        super(operator.engine(), active, faults, faults.nodes);
         this.operator = operator;
         this.servers = faults;
+    }
+
+    /** A sentinel rarely writes to its disk, and clients rarely ask it. So these faults go to the master. */
+    @Override
+    protected Optional<ClusterNode> aim(FaultKind kind, ClusterNode drawn, RandomGenerator random) {
+        boolean needsServer =
+                kind == FaultKind.CRASH_AT_WRITE || kind == FaultKind.SLOW_DISK || kind == FaultKind.LOSE_ANSWERS;
+        return super.aim(
+                needsServer && !operator.nodes().get().contains(drawn) ? FaultKind.KILL_LEADER : kind, drawn, random);
     }
 
     @Override
     protected Map<ApplicationFault, Disruption> ownDisruptions() {
         Map<ApplicationFault, Disruption> all = new EnumMap<>(ApplicationFault.class);
-        if (operator.layout().masterCount() > 1) {
+        if (operator.plan().masterCount() > 1) {
             all.put(ApplicationFault.MOVE_SLOT, new Disruption("a slot with a key", List.of(), this::moveSlot));
         }
-        if (operator.layout().hasReplicas()) {
+        if (operator.plan().hasReplicas()) {
             String subject = "a master with a replica";
             all.put(ApplicationFault.FAIL_OVER, new Disruption(subject, List.of(), this::failOver));
             all.put(

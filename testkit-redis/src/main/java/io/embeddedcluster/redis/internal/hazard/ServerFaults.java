@@ -3,10 +3,12 @@ package io.embeddedcluster.redis.internal.hazard;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.redis.internal.command.ScanOptions;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -23,10 +25,15 @@ public final class ServerFaults extends FaultInjector {
     private final Operator operator;
     private final ActiveFaults active;
 
+    /** The servers and the sentinels. */
+    final Supplier<List<ClusterNode>> nodes;
+
     /** Makes the faults of running servers. */
-    public ServerFaults(ServersEngine engine, ActiveFaults active, Supplier<List<ClusterNode>> nodes, Layout layout) {
+    public ServerFaults(ServersEngine engine, ActiveFaults active, Supplier<List<ClusterNode>> nodes) {
         super(engine, active, nodes);
-        this.operator = new Operator(engine, nodes, layout);
+        this.operator =
+                new Operator(engine, () -> nodes.get().subList(0, engine.plan().serverCount()));
+        this.nodes = nodes;
         this.active = active;
     }
 
@@ -60,10 +67,22 @@ public final class ServerFaults extends FaultInjector {
         return link(master, replica).latency(lag);
     }
 
+    /** Lets the masters evict the keys that match a pattern. */
+    public Fault evict(String pattern) {
+        operator.engine().requireOpen();
+        long count =
+                operator.engine().evict(ScanOptions.pattern(Bytes.of(pattern)).or(Bytes.of(pattern)::equals));
+        if (count == 0) {
+            throw new IllegalStateException("no running master can evict " + pattern
+                    + " (expected: an existing key, and a maxmemory-policy that allows its eviction)");
+        }
+        return active.add("eviction of " + pattern, Disturbance.of(() -> count, () -> {}));
+    }
+
     private ClusterNode node(FaultTarget target) {
         operator.engine().requireOpen();
         String name = nodeName(target);
-        return operator.nodes().get().stream()
+        return nodes.get().stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();

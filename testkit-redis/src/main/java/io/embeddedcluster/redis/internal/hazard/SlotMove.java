@@ -96,7 +96,10 @@ final class SlotMove implements Disturbance {
         for (int from = 0; from < keys.size(); from += Operator.BATCH_COUNT) {
             List<Object> words =
                     new ArrayList<>(List.of("MIGRATE", LiveNodes.ADDRESS, port, "", 0, TRANSFER_MILLIS, "REPLACE"));
-            operator.layout().password().ifPresent(password -> words.addAll(List.of("AUTH", password)));
+            if (!operator.plan().operatorLogin().isEmpty()) {
+                words.add("AUTH2");
+                words.addAll(operator.plan().operatorLogin());
+            }
             words.add("KEYS");
             words.addAll(keys.subList(from, Math.min(keys.size(), from + Operator.BATCH_COUNT)));
             operator.send(source, words.toArray());

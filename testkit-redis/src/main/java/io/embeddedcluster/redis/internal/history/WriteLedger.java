@@ -20,6 +20,8 @@ import java.util.TreeMap;
  */
 public final class WriteLedger {
 
+    private static final int MOST_EVICTIONS = 100;
+
     private final Map<String, Branch> branches = new TreeMap<>();
     private final Map<NodeName, NodeWrites> writes = new TreeMap<>();
     private final Map<String, Long> confirmedOffsets = new TreeMap<>();
@@ -27,11 +29,20 @@ public final class WriteLedger {
     private final List<Release> releases = new ArrayList<>();
     private final Deque<Migration> migrations = new ArrayDeque<>();
 
+    private final Deque<Eviction> evictions = new ArrayDeque<>();
+
     /** The lost writes of earlier tests. */
     private Set<Position> forgotten = Set.of();
 
     /** {@code MIGRATE} has given a key to another server, with the changes up to this position. */
     public record Migration(Bytes key, Position position) {}
+
+    /**
+     * A master has deleted a key because its memory was full.
+     *
+     * @param millis cluster time
+     */
+    public record Eviction(String key, String story, long millis) {}
 
     /** A replica has replaced its master by votes, and has got its slots. */
     public record Election(NodeName winner, long epoch, BitSet slots) {}
@@ -108,6 +119,22 @@ public final class WriteLedger {
     /** {@return the newest migrations of keys} */
     public synchronized List<Migration> migrations() {
         return List.copyOf(migrations);
+    }
+
+    public synchronized void evicted(Eviction eviction) {
+        if (evictions.size() == MOST_EVICTIONS) {
+            evictions.removeLast();
+        }
+        evictions.addFirst(eviction);
+    }
+
+    /** {@return the last evictions, the newest first} */
+    public synchronized List<Eviction> evictions() {
+        return List.copyOf(evictions);
+    }
+
+    public synchronized void forgetEvictions() {
+        evictions.clear();
     }
 
     /** Sets the lost writes that later results leave out. */

@@ -40,7 +40,7 @@ final class RedisCommands {
                 words -> redis.replicasOf(node(words.get(0))).stream()
                         .map(ClusterNode::name)
                         .collect(Collectors.joining(" ")));
-        commands.askWithMore("await served | replicated | master <slot>", 1, this::await);
+        commands.askWithMore("await served | replicated | recovered | master <slot>", 1, this::await);
         new RequestFaultCommands(this::requests).addTo(commands);
         commands.askWithText(
                 "answer <node> <command> <error>",
@@ -66,6 +66,8 @@ final class RedisCommands {
                         .moveSlot(Quantities.count("slot", words.get(0), 0), node(words.get(1)))
                         .description());
         commands.ask(
+                "evict <key>", 1, words -> redis.faults().evict(words.get(0)).description());
+        commands.ask(
                 "fail-over <master>",
                 1,
                 words -> redis.faults().failOver(node(words.get(0))).description());
@@ -81,6 +83,7 @@ final class RedisCommands {
         CommandTable conditions = new CommandTable("condition");
         conditions.order("served", 0, none -> redis.await().isServed());
         conditions.order("replicated", 0, none -> redis.await().isFullyReplicated());
+        conditions.order("recovered", 0, none -> redis.await().isRecovered());
         conditions.ask(
                 "master <slot>",
                 1,

@@ -1,8 +1,13 @@
 package io.embeddedcluster.redis.internal.launcher;
 
 import io.embeddedcluster.internal.command.LaunchedSystem;
+import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,28 @@ public final class RedisOptions implements LaunchedSystem {
     private boolean isSingle;
 
     @Option(
+            names = "--sentinels",
+            paramLabel = "<n>",
+            description = "Number of sentinels. They need --single and --replicas.")
+    private int sentinelCount;
+
+    @Option(
+            names = "--sentinel-config",
+            paramLabel = "<key=value>",
+            description = "A config of all sentinels, such as quorum=2; repeatable.")
+    private Map<String, String> sentinelConfig = new LinkedHashMap<>();
+
+    @Option(names = "--tls", description = "Clients must use TLS.")
+    private boolean hasTls;
+
+    @Option(
+            names = "--user",
+            paramLabel = "<name:password[ rules]>",
+            description =
+                    "A user as which clients must log in, with rules of ACL SETUSER or with all rights; repeatable.")
+    private List<String> users = new ArrayList<>();
+
+    @Option(
             names = "--config",
             paramLabel = "<key=value>",
             description = "A config of all servers, named as in redis.conf; repeatable.")
@@ -40,7 +67,14 @@ public final class RedisOptions implements LaunchedSystem {
     @Override
     public Launched start(long seed, boolean hasHistory) {
         RedisCluster redis = builder().seed(seed).history(hasHistory).start();
-        return new Launched(redis, List.of("redis.nodes=" + redis.addresses()), RedisCommands.of(redis));
+        Map<String, String> properties =
+                ((ServersEngine) ClusterParts.of(redis).engine()).properties(NodeControl::address);
+        return new Launched(
+                redis,
+                properties.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .toList(),
+                RedisCommands.of(redis));
     }
 
     private RedisClusterBuilder builder() {
@@ -58,6 +92,15 @@ public final class RedisOptions implements LaunchedSystem {
             builder.replicasPerMaster(replicas);
         }
         config.forEach(builder::config);
-        return builder;
+        sentinelConfig.forEach(builder::sentinelConfig);
+        for (String user : users) {
+            String[] words = user.split(" ", 2);
+            String[] login = words[0].split(":", 2);
+            if (login.length < 2) {
+                throw new IllegalArgumentException("--user: " + words[0] + " (expected: name:password)");
+            }
+            builder.user(login[0], login[1], Arrays.copyOfRange(words, 1, words.length));
+        }
+        return builder.sentinels(sentinelCount).tls(hasTls);
     }
 }

@@ -1,10 +1,8 @@
 package io.embeddedcluster.redis.internal.node;
 
-import io.embeddedcluster.redis.internal.command.Authentication;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
-import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.command.Transaction;
 import io.embeddedcluster.redis.internal.command.session.TransactionCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -32,28 +30,25 @@ final class Admission {
             "reset");
 
     /** These commands are no writes, but replicas also get them or their effects. */
-    private static final Set<String> SENT_TO_REPLICAS = Set.of("eval", "evalsha", "pfcount", "publish", "spublish");
+    private static final Set<String> SENT_TO_REPLICAS =
+            Set.of("eval", "evalsha", "fcall", "pfcount", "publish", "spublish");
 
+    private final RedisServer server;
     private final CommandTable commands;
-    private final Authentication authentication;
-    private final Subscriptions subscriptions;
     private final TransactionCommands transactions;
-    private final DataCopies copies;
     private final Optional<ClusterGate> cluster;
+    private Predicate<List<Bytes>> isReadingScript = request -> false;
 
-    Admission(
-            CommandTable commands,
-            Authentication authentication,
-            Subscriptions subscriptions,
-            TransactionCommands transactions,
-            DataCopies copies,
-            Optional<ClusterGate> cluster) {
-        this.cluster = cluster;
-        this.copies = copies;
-        this.commands = commands;
-        this.authentication = authentication;
-        this.subscriptions = subscriptions;
-        this.transactions = transactions;
+    Admission(RedisServer server) {
+        this.server = server;
+        this.commands = server.commands();
+        this.transactions = server.transactions;
+        this.cluster = server.gate();
+    }
+
+    /** Sets which requests run a script that has promised not to write. */
+    void knowReadingScripts(Predicate<List<Bytes>> requests) {
+        isReadingScript = requests;
     }
 
     /** {@return the error, if the server refuses the request} */
@@ -62,13 +57,18 @@ final class Admission {
         try {
             CommandTable.Entry command = commands.find(request);
             requirePassword(client, command.spec());
+            if (transaction.isPresent() && command.spec().flags().contains("no_multi")) {
+                throw new CommandException("ERR Command not allowed inside a transaction");
+            }
+            server.users.require(client, command, request);
             Optional<String> redirection = cluster.flatMap(gate -> gate.refusal(client, request));
             if (redirection.isPresent()) {
                 refused(client, request);
                 return redirection.map(Reply::error);
             }
+            requireMemory(client, command.spec());
             requireNoSubscription(client, command.spec());
-            copies.require(command.spec(), has(CommandSpec::isWrite, client, command.spec()));
+            server.copies().require(command.spec(), has(CommandSpec::isWrite, client, command.spec()));
             return Optional.empty();
         } catch (CommandException refusal) {
             if (request.get(0).isWord("exec")) {
@@ -90,10 +90,10 @@ final class Admission {
 
     /** {@return whether the request can send something to replicas, so that it waits while writes are paused} */
     boolean canReachReplicas(ClientState client, List<Bytes> request) {
-        return has(
-                command -> command.isWrite() || SENT_TO_REPLICAS.contains(command.name()),
-                client,
-                commands.find(request).spec());
+        return ClusterGate.requests(client, request).stream().anyMatch(each -> {
+            CommandSpec command = commands.find(each).spec();
+            return command.isWrite() || (SENT_TO_REPLICAS.contains(command.name()) && !isReadingScript.test(each));
+        });
     }
 
     /** {@return the reply, if the request belongs to a transaction and runs at its end} */
@@ -107,15 +107,27 @@ final class Admission {
                 });
     }
 
+    /** Any command needs memory while it waits in a transaction. */
+    private void requireMemory(ClientState client, CommandSpec command) {
+        server.makeRoom();
+        client.connection().ifPresent(ClientState.Connection::sendHeldMessages); // about evicted keys
+        if (has(spec -> spec.flags().contains("denyoom"), client, command)
+                || (client.transaction().isPresent() && TransactionCommands.isQueued(command))) {
+            server.memory.requireRoom();
+        }
+    }
+
     private void requirePassword(ClientState client, CommandSpec command) {
-        if (authentication.isMissing(client) && !command.flags().contains("no_auth")) {
+        if (server.users.needLoginOf(client) && !command.flags().contains("no_auth")) {
             throw new CommandException("NOAUTH Authentication required.");
         }
     }
 
     /** In version 2 of the protocol, a subscriber cannot tell a reply from a message. So it can send only a few commands. */
     private void requireNoSubscription(ClientState client, CommandSpec command) {
-        if (client.protocolVersion() == 2 && subscriptions.has(client) && !FOR_SUBSCRIBERS.contains(command.name())) {
+        if (client.protocolVersion() == 2
+                && server.subscriptions.has(client)
+                && !FOR_SUBSCRIBERS.contains(command.name())) {
             throw new CommandException("ERR Can't execute '" + command.name() + "': only (P|S)SUBSCRIBE /"
                     + " (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context");
         }

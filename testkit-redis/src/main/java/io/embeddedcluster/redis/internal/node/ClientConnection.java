@@ -10,8 +10,10 @@ import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.passage.Outbox;
 import io.embeddedcluster.internal.passage.Passage;
 import io.embeddedcluster.redis.internal.command.ClientState;
+import io.embeddedcluster.redis.internal.command.insight.Statistics;
 import io.embeddedcluster.redis.internal.recording.ConnectionRecorder;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import io.embeddedcluster.redis.internal.wire.ReplyWriter;
@@ -46,6 +48,11 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private final RedisServer server;
     private final Stream stream;
     private final Outbox outbox;
+    private final OutputBuffer output;
+
+    /** Faults of requests are for the application. They spare the requests of sentinels. */
+    private final boolean isOfSentinel;
+
     private final ClientState client;
     private final FrozenTopology frozenTopology;
     private final RedisRecording recording;
@@ -66,7 +73,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     /** Whether a fault holds back the present request or its reply. */
     private boolean isDisturbed;
 
-    private long unreadBytes;
+    /** Whether the client has read too slowly, so that it gets nothing more. */
+    private boolean isDropped;
 
     /** The messages to the client while its own command runs. They follow the reply to this command. */
     private final List<Reply> heldMessages = new ArrayList<>();
@@ -80,12 +88,51 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         this.host = host;
         this.server = server;
         this.stream = stream;
-        this.outbox = new Outbox(host, stream::send, this::reset);
+        this.output = new OutputBuffer(stream);
+        this.outbox = new Outbox(host, this::transmit, this::reset);
+        this.isOfSentinel = stream.peer().startsWith(SentinelSeat.KIND);
         this.client = client;
         this.frozenTopology = setup.frozenTopology();
         this.recording = setup.recording();
         client.connect(this, host.clock().wallMillis());
         server.add(client);
+        server.limits.refusalOfNewClient().ifPresent(error -> {
+            isOver = true;
+            server.forget(client);
+            host.execute(() -> {
+                write(error);
+                close("maxclients");
+            });
+        });
+    }
+
+    private void transmit(ByteBuffer bytes) {
+        if (isDropped) {
+            return;
+        }
+        if (server.limits.dropsFor(client, output.bytes() + bytes.remaining())) {
+            isDropped = true;
+            isOver = true;
+            output.discard();
+            host.execute(this::end); // The server may be going through its subscribers.
+        } else {
+            server.statistics.add(Statistics.Counter.TOTAL_NET_OUTPUT_BYTES, bytes.remaining());
+            output.add(bytes);
+        }
+    }
+
+    private @Nullable InstalledRules rules() {
+        return isOfSentinel ? null : host.edge().rules();
+    }
+
+    @Override
+    public long inputBytes() {
+        return requests.heldBytes();
+    }
+
+    @Override
+    public long outputBytes() {
+        return output.bytes();
     }
 
     @Override
@@ -93,13 +140,13 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (isRunning) {
             heldMessages.add(message);
         } else {
-            writeMessage(message);
+            server.send(() -> writeMessage(message));
         }
     }
 
     private void writeMessage(Reply message) {
         Optional<SortedSet<RequestSubject>> subjects =
-                host.edge().rules() == null ? Optional.empty() : PushedMessages.subjects(message);
+                rules() == null ? Optional.empty() : PushedMessages.subjects(message);
         if (subjects.isEmpty()) {
             write(message);
             return;
@@ -136,6 +183,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             close("more than " + MOST_WAITING_BYTES + " bytes of requests wait");
             return;
         }
+        server.statistics.add(Statistics.Counter.TOTAL_NET_INPUT_BYTES, bytes.remaining());
+        client.noteActivity(host.clock().wallMillis());
         requests.add(bytes);
         serveNext();
     }
@@ -150,7 +199,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     @Override
     public void onWritable() {
-        unreadBytes = 0;
+        output.send();
         serveNext();
     }
 
@@ -167,9 +216,9 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     /** Redis runs all requests that it has read, up to a command that blocks. Here, they may still wait behind a reply that waits for the disk. */
     private void runRemaining() {
         try {
-            while (!isDisturbed && !client.isEnding() && !server.isBlocked(client)) {
+            while (!isOver && !isDisturbed && !client.isEnding() && !server.isBlocked(client)) {
                 Optional<List<Bytes>> request = requests.next();
-                InstalledRules rules = host.edge().rules();
+                InstalledRules rules = rules();
                 if (request.isEmpty()
                         || (rules != null
                                 && !rules.onRequest(atEdge(request.get())).isPass())) {
@@ -189,8 +238,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         }
         isInLoop = true;
         try {
-            while (!isServing && !isOver && stream.isOpen() && unreadBytes < MOST_UNREAD_BYTES) {
-                requests.setStrange(server.needsPassword(client));
+            while (!isServing && !isOver && stream.isOpen() && output.bytes() < MOST_UNREAD_BYTES) {
+                requests.setStrange(server.users.needLoginOf(client));
                 Optional<List<Bytes>> request = requests.next();
                 if (request.isEmpty()) {
 
@@ -220,10 +269,11 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private void serve(List<Bytes> request) {
         if (stream.isInternal() && request.get(0).isWord("psync")) {
             flush();
+            client.becomeReplica();
             replica = server.copies().replication().attach(stream, request);
             return;
         }
-        InstalledRules rules = host.edge().rules();
+        InstalledRules rules = rules();
         if (rules == null) {
             run(request, this::answer);
             return;
@@ -254,6 +304,11 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             throw defect;
         }
         isRunning = false;
+        sendHeldMessages();
+    }
+
+    @Override
+    public void sendHeldMessages() {
         heldMessages.forEach(this::writeMessage);
         heldMessages.clear();
     }
@@ -294,7 +349,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         reply.writeTo(writer);
         unsent = writer;
         // A fault can end the node at the next request.
-        if (!isInLoop || writer.size() >= PIECE_BYTES || host.edge().rules() != null) {
+        if (!isInLoop || writer.size() >= PIECE_BYTES || rules() != null) {
             flush();
         }
     }
@@ -304,14 +359,16 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (writer != null) {
             unsent = null;
             outbox.send(writer.toBuffer());
-            unreadBytes = stream.isWritable() ? 0 : unreadBytes + writer.size();
         }
     }
 
     private void end() {
         flush();
         isOver = true;
-        outbox.inOrder(stream::close);
+        outbox.inOrder(output::close);
+        if (replica != null) {
+            replica.onClosed("the server has closed the connection");
+        }
         forget();
     }
 

@@ -56,7 +56,7 @@ final class ClusterGate {
     }
 
     /** {@return the request itself, or those of the transaction that it runs} */
-    private static List<List<Bytes>> requests(ClientState client, List<Bytes> request) {
+    static List<List<Bytes>> requests(ClientState client, List<Bytes> request) {
         return request.get(0).isWord("exec")
                 ? client.transaction().map(Transaction::requests).orElse(List.of())
                 : List.of(request);

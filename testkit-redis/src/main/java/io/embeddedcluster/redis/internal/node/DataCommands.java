@@ -2,7 +2,9 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.collection.HashCommands;
+import io.embeddedcluster.redis.internal.command.collection.HashExpiryCommands;
 import io.embeddedcluster.redis.internal.command.collection.ListCommands;
 import io.embeddedcluster.redis.internal.command.collection.ListPopCommands;
 import io.embeddedcluster.redis.internal.command.collection.SetAlgebraCommands;
@@ -35,7 +37,7 @@ final class DataCommands {
 
     /** Lets the table add the commands of each type when it needs them. */
     static void addLater(
-            CommandTable commands, Host host, List<Keyspace> databases, HashOrder order, boolean isCluster) {
+            CommandTable commands, Host host, List<Keyspace> databases, HashOrder order, Settings settings) {
         commands.addLater("get set mget mset", () -> StringCommands.addTo(commands));
         commands.addLater("expire pexpire ttl pttl persist", () -> ExpiryCommands.addTo(commands));
         commands.addLater(
@@ -43,6 +45,7 @@ final class DataCommands {
                 () -> new KeyCommands(databases, host.random("keys"), order).addTo(commands));
         commands.addLater("incr decr", () -> CounterCommands.addTo(commands));
         commands.addLater("h", () -> new HashCommands(host.random("hashes"), order).addTo(commands));
+        commands.addLater("hexpire hp httl", () -> HashExpiryCommands.addTo(commands));
         commands.addLater("l r bl br", () -> {
             ListCommands.addTo(commands);
             ListPopCommands.addTo(commands);
@@ -69,8 +72,8 @@ final class DataCommands {
         commands.addLater("pf", () -> HyperLogLogCommands.addTo(commands));
         commands.addLater("dump restore object sort", () -> {
             new DumpCommands(commands).addTo(commands);
-            ObjectCommands.addTo(commands);
-            new SortCommands(isCluster).addTo(commands);
+            ObjectCommands.addTo(commands, settings);
+            new SortCommands(settings.isOn("cluster-enabled")).addTo(commands);
         });
     }
 }

@@ -13,6 +13,7 @@ import io.embeddedcluster.redis.internal.history.Branch;
 import io.embeddedcluster.redis.internal.history.DataHistory;
 import io.embeddedcluster.redis.internal.history.WrittenKeys;
 import io.embeddedcluster.redis.internal.persistence.AppendOnlyFile;
+import io.embeddedcluster.redis.internal.persistence.SnapshotFile;
 import io.embeddedcluster.redis.internal.replication.ReplicatedData;
 import io.embeddedcluster.redis.internal.replication.Replication;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Copies the data of a server to its disk and to its replicas, and gets it back from there. */
 final class DataCopies implements ReplicatedData {
@@ -36,6 +38,8 @@ final class DataCopies implements ReplicatedData {
     private final Runnable whenReplica;
     private final DataHistory history;
     private final AppendOnlyFile file;
+    private final SnapshotFile snapshots;
+    private Supplier<List<Bytes>> libraries = List::of;
     private final Replication replication;
     private final Loading loading;
     private boolean isRepeating;
@@ -55,6 +59,11 @@ final class DataCopies implements ReplicatedData {
         this.whenReplica = whenReplica;
         this.history = new DataHistory(setup.ledger(), host.name(), host.clock());
         this.file = new AppendOnlyFile(host, setup.settings(), this::snapshot, setup.exit());
+        this.snapshots = new SnapshotFile(
+                host,
+                setup.settings(),
+                this::snapshot,
+                () -> databases.stream().mapToLong(Keyspace::size).sum());
         this.loading = new Loading(host.clock(), setup.settings());
         this.replication = new Replication(host, setup.settings(), setup.directory(), this);
     }
@@ -74,6 +83,15 @@ final class DataCopies implements ReplicatedData {
         return file;
     }
 
+    SnapshotFile snapshots() {
+        return snapshots;
+    }
+
+    /** Adds the code of the server's functions to its data. */
+    void include(Supplier<List<Bytes>> code) {
+        libraries = code;
+    }
+
     Replication replication() {
         return replication;
     }
@@ -81,10 +99,33 @@ final class DataCopies implements ReplicatedData {
     /** Loads the data of the last run, and begins to follow a master if the configuration names one. */
     void start() {
         file.start(this::load, replication::confirmed);
+        Optional<ByteBuffer> saved =
+                snapshots.read().filter(unused -> !setup.settings().isOn("appendonly"));
+        saved.flatMap(this::loadAll).ifPresent(damage -> {
+            throw setup.exit().apply("the snapshot is damaged: " + damage);
+        });
+        snapshots.loaded();
         loading.begin();
         history.begin(
-                file.hasLoaded() ? Branch.Reason.RESTART : Branch.Reason.START, replication.id(), replication.offset());
+                file.hasLoaded() || saved.isPresent() ? Branch.Reason.RESTART : Branch.Reason.START,
+                replication.id(),
+                replication.offset());
         replication.start();
+    }
+
+    /** Loads a snapshot, and returns its damage. */
+    private Optional<String> loadAll(ByteBuffer snapshot) {
+        int length = snapshot.remaining();
+        EffectReader reader = new EffectReader(0);
+        reader.add(snapshot);
+        try {
+            for (Optional<List<Effect>> group = reader.next(); group.isPresent(); group = reader.next()) {
+                load(group.get());
+            }
+            return reader.position() < length ? Optional.of("its end is missing") : Optional.empty();
+        } catch (RequestException damage) {
+            return Optional.of(String.valueOf(damage.getMessage()));
+        }
     }
 
     private void load(List<Effect> group) {
@@ -92,6 +133,10 @@ final class DataCopies implements ReplicatedData {
             loading.count(group);
         }
         repeat(group);
+    }
+
+    boolean refusesStaleData() {
+        return replication.isStale() && !setup.settings().isOn("replica-serve-stale-data");
     }
 
     /** {@return whether the server answers {@code LOADING}} */
@@ -131,6 +176,9 @@ final class DataCopies implements ReplicatedData {
         if (replication.isReplica()) {
             return;
         }
+        if (changed.isEmpty()) {
+            snapshots.changed(); // a function, or a group of a stream
+        }
         boolean isForAllKeys = FOR_ALL_KEYS.contains(command.spec().name());
         List<Bytes> named = command.keys().apply(call.argumentsFrom(0));
         List<Bytes> keys = isForAllKeys ? List.of() : changed.isEmpty() ? named : changed;
@@ -157,12 +205,10 @@ final class DataCopies implements ReplicatedData {
             requireWritable();
         } else if (command.name().equals("ping")) {
             file.requireWritable();
+            snapshots.requireWritable();
         }
-        if (replication.isStale()
-                && !setup.settings().isOn("replica-serve-stale-data")
-                && !command.flags().contains("stale")) {
-            throw new CommandException(
-                    "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
+        if (refusesStaleData() && !command.flags().contains("stale")) {
+            throw CommandException.masterDown();
         }
         if (isLoading() && !command.flags().contains("loading")) {
             throw new CommandException("LOADING Redis is loading the dataset in memory");
@@ -176,6 +222,7 @@ final class DataCopies implements ReplicatedData {
      */
     void requireWritable() {
         file.requireWritable();
+        snapshots.requireWritable();
         if (!replication.hasEnoughReplicas()) {
             throw new CommandException("NOREPLICAS Not enough good replicas to write.");
         }
@@ -187,7 +234,7 @@ final class DataCopies implements ReplicatedData {
     @Override
     public ByteBuffer snapshot() {
         databases.forEach(database -> database.setObeying(true));
-        ByteBuffer snapshot = Snapshot.of(databases, history.mark());
+        ByteBuffer snapshot = Snapshot.of(databases, libraries.get(), history.mark());
         databases.forEach(database -> database.setObeying(false));
         return snapshot;
     }
@@ -196,18 +243,12 @@ final class DataCopies implements ReplicatedData {
     public void replace(ByteBuffer snapshot) {
         file.replaceAll(() -> {
             databases.forEach(Keyspace::clear);
-            EffectReader reader = new EffectReader(0);
-            reader.add(snapshot);
-            try {
-                Optional<List<Effect>> group = reader.next();
-                while (group.isPresent()) {
-                    load(group.get());
-                    group = reader.next();
-                }
-            } catch (RequestException damage) {
-                host.journal().record("snapshot-damaged", String.valueOf(damage.getMessage()));
+            if (!libraries.get().isEmpty()) {
+                server.accept(List.of(new Effect(0, Call.command("FUNCTION", "FLUSH"))));
             }
+            loadAll(snapshot).ifPresent(damage -> host.journal().record("snapshot-damaged", damage));
         });
+        snapshots.saveIfConfigured(() -> {});
         loading.begin();
     }
 

@@ -11,8 +11,6 @@ import java.util.function.Consumer;
 /** Collects the effects of commands in groups. A replica applies a group as a whole or not at all, and so does a server that loads its data. */
 final class Effects {
 
-    private static final Bytes DEL = Bytes.of("DEL");
-
     private final Consumer<List<Effect>> receiver;
     private final List<Effect> group = new ArrayList<>();
     /** The keys that commands have changed since the last group. */
@@ -34,9 +32,9 @@ final class Effects {
         hasChanged = true;
     }
 
-    /** The server has deleted a key because its time was over. */
-    void expired(int database, Bytes key) {
-        group.add(new Effect(database, List.of(DEL, key)));
+    /** The server has deleted a key or a field by itself. */
+    void deleted(int database, List<Bytes> command) {
+        group.add(new Effect(database, command));
     }
 
     /** Adds the effects of a command that has ended. */

@@ -1,10 +1,13 @@
 package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.command.acl.User;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
 import io.embeddedcluster.redis.internal.replication.Directory;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,6 +21,9 @@ import java.util.function.Function;
  * @param seat the place of the node in its cluster; empty for a server without a cluster
  * @param frozenTopology the old replies about the cluster that a fault makes the node give
  * @param recording gets the requests of clients and their replies, while it is on
+ * @param users of the configuration
+ * @param hasConfigFile whether {@code CONFIG REWRITE} keeps the configuration for the next run
+ * @param sentinel empty unless the node is a sentinel
  */
 public record NodeSetup(
         Settings settings,
@@ -26,11 +32,24 @@ public record NodeSetup(
         WriteLedger ledger,
         Optional<ClusterPlan.Seat> seat,
         FrozenTopology frozenTopology,
-        RedisRecording recording) {
+        RedisRecording recording,
+        List<User> users,
+        boolean hasConfigFile,
+        Optional<SentinelSeat> sentinel) {
 
     /** Makes the setup of a server without a cluster and without a history. */
     public NodeSetup(
             Settings settings, Directory directory, Function<String, ? extends Error> exit, WriteLedger ledger) {
-        this(settings, directory, exit, ledger, Optional.empty(), new FrozenTopology(), new RedisRecording(() -> 0));
+        this(
+                settings,
+                directory,
+                exit,
+                ledger,
+                Optional.empty(),
+                new FrozenTopology(),
+                new RedisRecording(() -> 0),
+                List.of(),
+                false,
+                Optional.empty());
     }
 }

@@ -16,7 +16,13 @@ final class Pause {
         /** A replica is about to take over. */
         FAILOVER,
         /** {@code MIGRATE} waits for another server. */
-        MIGRATION
+        MIGRATION,
+        /** {@code SAVE} waits for the disk. */
+        SNAPSHOT,
+        /** A long script runs beside the event loop. */
+        SCRIPT,
+        /** The server writes its last snapshot. */
+        SHUTDOWN
     }
 
     /** Each reason, and whether reads wait, too. */
@@ -42,16 +48,25 @@ final class Pause {
 
     /** Lets writes wait for a failover, or ends that. */
     void pauseWrites(boolean isPaused) {
+        set(Reason.FAILOVER, isPaused);
+    }
+
+    /** Begins or ends a pause of the server itself. Only a failover lets reads go on. */
+    void set(Reason reason, boolean isPaused) {
         if (isPaused) {
-            begin(Reason.FAILOVER, false);
+            begin(reason, reason != Reason.FAILOVER);
         } else {
-            end(Reason.FAILOVER);
+            end(reason);
         }
     }
 
     /** {@return whether the data must not change} */
     boolean isActive() {
         return !reasons.isEmpty();
+    }
+
+    boolean isFor(Reason reason) {
+        return reasons.containsKey(reason);
     }
 
     /** {@return whether a request must wait} */

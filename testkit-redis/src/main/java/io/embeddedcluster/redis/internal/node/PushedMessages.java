@@ -14,12 +14,7 @@ public final class PushedMessages {
     private PushedMessages() {}
 
     static Optional<SortedSet<RequestSubject>> subjects(Reply reply) {
-        return reply instanceof Reply.Many push
-                ? subjects(push.elements().stream()
-                        .map(part ->
-                                part instanceof Reply.Bulk bulk ? bulk.bytes().text() : "")
-                        .toList())
-                : Optional.empty();
+        return subjects(Reply.words(reply));
     }
 
     /**

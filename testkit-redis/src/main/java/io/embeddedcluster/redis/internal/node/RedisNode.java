@@ -35,6 +35,7 @@ public final class RedisNode implements NodeProgram {
     @Override
     public void start() {
         server.start();
+        server.sentinel.ifPresent(sentinel -> sentinel.start(setup.exit()));
         host.network().listen(this::accept);
     }
 
@@ -94,6 +95,11 @@ public final class RedisNode implements NodeProgram {
         return this;
     }
 
+    /** Evicts some keys of a master as far as the policy allows it, and returns their number. */
+    public long evict(Predicate<Bytes> keys) {
+        return server.evict(keys);
+    }
+
     /** {@return the answers for a check} */
     public Inspection inspection() {
         return server.inspection();
@@ -111,6 +117,9 @@ public final class RedisNode implements NodeProgram {
 
     @Override
     public void shutdown(Runnable done) {
-        server.copies().file().close(done);
+        server.pause.set(Pause.Reason.SHUTDOWN, !setup.settings().text("save").isEmpty());
+        server.copies()
+                .snapshots()
+                .saveIfConfigured(() -> server.copies().file().close(done));
     }
 }

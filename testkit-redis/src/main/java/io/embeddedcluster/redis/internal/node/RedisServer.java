@@ -2,42 +2,29 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.Host;
-import io.embeddedcluster.redis.internal.command.Authentication;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.Clients;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.CommandTable.Entry;
-import io.embeddedcluster.redis.internal.command.Information;
 import io.embeddedcluster.redis.internal.command.KeyspaceEvents;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.command.Tracking;
 import io.embeddedcluster.redis.internal.command.WatchedKeys;
-import io.embeddedcluster.redis.internal.command.script.ScriptCommands;
-import io.embeddedcluster.redis.internal.command.server.ClusterAdminCommands;
-import io.embeddedcluster.redis.internal.command.server.ClusterCommands;
-import io.embeddedcluster.redis.internal.command.server.CommandCommands;
-import io.embeddedcluster.redis.internal.command.server.ConfigCommands;
-import io.embeddedcluster.redis.internal.command.server.DiagnosticCommands;
-import io.embeddedcluster.redis.internal.command.server.ServerCommands;
-import io.embeddedcluster.redis.internal.command.session.ClientCommands;
-import io.embeddedcluster.redis.internal.command.session.ClientList;
-import io.embeddedcluster.redis.internal.command.session.ConnectionCommands;
-import io.embeddedcluster.redis.internal.command.session.HelloCommand;
-import io.embeddedcluster.redis.internal.command.session.PubSubCommands;
-import io.embeddedcluster.redis.internal.command.session.TrackingCommands;
+import io.embeddedcluster.redis.internal.command.acl.Users;
+import io.embeddedcluster.redis.internal.command.insight.Monitors;
+import io.embeddedcluster.redis.internal.command.insight.SlowLog;
+import io.embeddedcluster.redis.internal.command.insight.Statistics;
 import io.embeddedcluster.redis.internal.command.session.TransactionCommands;
 import io.embeddedcluster.redis.internal.data.HashOrder;
 import io.embeddedcluster.redis.internal.data.Keyspace;
-import io.embeddedcluster.redis.internal.data.KeyspaceListener;
+import io.embeddedcluster.redis.internal.data.Packing;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.node.Waiters.Waiter;
-import io.embeddedcluster.redis.internal.persistence.PersistenceCommands;
 import io.embeddedcluster.redis.internal.recording.QueueRecorder;
-import io.embeddedcluster.redis.internal.replication.FailoverCommand;
-import io.embeddedcluster.redis.internal.replication.Replication;
-import io.embeddedcluster.redis.internal.replication.ReplicationCommands;
+import io.embeddedcluster.redis.internal.sentinel.Sentinel;
+import io.embeddedcluster.redis.internal.sentinel.SentinelCommands;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -55,42 +42,57 @@ final class RedisServer {
 
     private static final Bytes DEL = Bytes.of("DEL");
 
-    /** How often the server deletes keys whose time is over. */
-    private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(100);
+    /** How often the server deletes expired keys, and does its other periodic work. */
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+
+    // The other classes of this package use these parts, too.
+    final List<Keyspace> databases = new ArrayList<>();
+    final Clients clients = new Clients();
+    final Users users;
+    final Subscriptions subscriptions = new Subscriptions();
+    final Tracking tracking;
+    final WatchedKeys watched = new WatchedKeys(databases);
+    final TransactionCommands transactions = new TransactionCommands(watched, this::runQueued);
+    final Waiters waiters = new Waiters();
+    final Effects effects;
+    final KeyspaceEvents events;
+    final Pause pause = new Pause();
+    final Leases leases = new Leases();
+    final HashOrder order;
+    final QueueRecorder queues;
+    final Statistics statistics = new Statistics();
+    final Monitors monitors = new Monitors();
+    final SlowLog slowLog;
+    final MemoryLimit memory;
+    final ClientLimits limits;
+    final Admission admission;
+    final Optional<Sentinel> sentinel;
 
     private final Host host;
+    private final Settings settings;
     private final CommandTable commands = new CommandTable();
-    private final List<Keyspace> databases = new ArrayList<>();
-    private final Clients clients = new Clients();
-    private final Authentication authentication;
-    private final Subscriptions subscriptions = new Subscriptions();
-    private final Tracking tracking;
-    private final WatchedKeys watched = new WatchedKeys(databases);
-    private final Waiters waiters = new Waiters();
-    private final Effects effects;
-    private final KeyspaceEvents events;
     private final DataCopies copies;
     private final Optional<ClusterPart> cluster;
-    private final Admission admission;
-    private final Pause pause = new Pause();
-    private final Leases leases = new Leases();
-    private final HashOrder order;
-    private final QueueRecorder queues;
 
     RedisServer(Host host, NodeSetup setup) {
         this.host = host;
         this.order = new HashOrder(host.random("order"));
         this.queues = new QueueRecorder(setup.recording().queues());
-        Settings settings = setup.settings();
-        this.copies = new DataCopies(host, setup, databases, this::repeat, this::refuseWaiters);
+        this.settings = setup.settings();
+        this.users = new Users(host, settings, new ServerConfig(host, setup).load());
+        this.slowLog = new SlowLog(settings);
+        this.memory = new MemoryLimit(host, setup, databases);
+        this.limits = new ClientLimits(host, settings, this);
+        this.copies = new DataCopies(host, setup, databases, this::repeat, waiters::refuseAll);
         this.effects = new Effects(copies::add);
         this.tracking = new Tracking(clients, subscriptions, host::execute);
         for (int i = 0; i < settings.number("databases"); i++) {
-            databases.add(new Keyspace(new Changes(i)));
+            databases.add(new Keyspace(new KeyChanges(this, i)));
         }
+        pack(settings.packing());
+        settings.onChange(() -> pack(settings.packing()));
         events = new KeyspaceEvents(settings, databases, subscriptions);
-        authentication = new Authentication(settings);
-        TransactionCommands transactions = new TransactionCommands(watched, this::runInside);
+
         cluster = setup.seat()
                 .map(seat -> new ClusterPart(
                         host,
@@ -98,85 +100,50 @@ final class RedisServer {
                         seat,
                         new ClusterPart.Server(
                                 commands, databases.get(0), subscriptions, copies, this::repeat, pause)));
-        admission = new Admission(
-                commands, authentication, subscriptions, transactions, copies, cluster.map(ClusterPart::gate));
-        addCommands(setup, transactions);
+        sentinel = setup.sentinel()
+                .map(seat -> new Sentinel(host, seat, setup.directory(), setup.ledger(), subscriptions));
+        sentinel.ifPresent(own -> new SentinelCommands(own).addTo(commands));
+        admission = new Admission(this);
+        new CommandGroups(host, setup, this, commands).addLater();
     }
 
-    /**
-     * Each command costs a new JVM a class, and each server some time at its start. So the table gets a group when a request first needs it. The
-     * groups are small, because the request waits meanwhile, and a client that loses its patience sends the request again.
-     */
-    private void addCommands(NodeSetup setup, TransactionCommands transactions) {
-        long startMillis = host.clock().wallMillis();
-        commands.addLater("client", this::addClientCommands);
-        commands.addLater("cluster asking readonly", () -> new ClusterCommands(this::clusterMember).addTo(commands));
-        commands.addLater(
-                "auth hello ping echo select quit info flush dbsize time",
-                () -> addConnectionCommands(setup.settings(), startMillis));
-        commands.addLater("multi exec discard watch unwatch", () -> transactions.addTo(commands));
-        commands.addLater(
-                "pub spub sub psub ssub",
-                () -> new PubSubCommands(
-                                subscriptions, cluster.<PubSubCommands.Cluster>map(part -> part.member()::publish))
-                        .addTo(commands));
-        commands.addLater("eval script", () -> addScriptCommands(setup.settings()));
-        commands.addLater("client cluster command config wait role repl", () -> addServerCommands(setup));
-        DataCommands.addLater(commands, host, databases, order, cluster.isPresent());
-    }
-
-    private void addClientCommands() {
-        ClientList list = new ClientList(subscriptions, tracking, this::isBlocked);
-        new ClientCommands(clients, list, this::unblock).addTo(commands);
-    }
-
-    private void addConnectionCommands(Settings settings, long startMillis) {
-        new ConnectionCommands(databases.size(), authentication, subscriptions, this::forgetSession).addTo(commands);
-        new HelloCommand(authentication, cluster.isPresent(), copies.replication()::isReplica).addTo(commands);
-        Information information =
-                ServerInformation.of(host, settings, startMillis, clients, this::isBlocked, databases, copies);
-        new ServerCommands(databases, information).addTo(commands);
-    }
-
-    private void addScriptCommands(Settings settings) {
-        ScriptAccess access = new ScriptAccess(copies, cluster.map(ClusterPart::gate), this::runInside);
-        ScriptCommands scripts = new ScriptCommands(settings, commands, access, host.clock()::wallMillis);
-        scripts.addTo(commands);
-        host.whenOver(scripts::close);
-    }
-
-    private void addServerCommands(NodeSetup setup) {
-        Settings settings = setup.settings();
-        new ClusterAdminCommands(this::clusterMember).addTo(commands);
-        new CommandCommands(commands).addTo(commands);
-        new ConfigCommands(settings).addTo(commands);
-        DiagnosticCommands.addTo(commands);
-        new FailoverCommand(copies.replication(), pause::pauseWrites).addTo(commands);
-        new MigrateCommand(host, setup.directory(), pause, cluster.isPresent(), this::deleteMoved).addTo(commands);
-        new PauseCommands(pause, host).addTo(commands);
-        new PersistenceCommands(copies.file()).addTo(commands);
-        new ReplicationCommands(copies.replication(), settings).addTo(commands);
-        new TrackingCommands(clients, tracking).addTo(commands);
+    private void pack(Packing packing) {
+        databases.forEach(database -> database.setPacking(packing));
     }
 
     void start() {
         host.whenOver(queues::close);
         copies.start();
         cluster.ifPresent(part -> part.member().start());
-        host.timers().scheduleLoosely(EXPIRY_INTERVAL, this::deleteExpired);
+        host.timers().scheduleLoosely(TICK_INTERVAL, this::tick);
     }
 
-    private void deleteExpired() {
+    private void tick() {
         setTime();
         if (!pause.isActive()) {
             databases.forEach(database -> database.deleteExpired(order));
         }
+        makeRoom();
         effects.endGroup();
         waiters.serve();
         copies.file().tick();
-        cluster.map(ClusterPart::gate).ifPresent(this::redirectWaiters);
+        copies.snapshots().tick();
+        limits.tick();
+        statistics.tick(host.clock().millis());
+        gate().ifPresent(waiters::redirect);
         cluster.ifPresent(ClusterPart::endLostSubscriptions);
-        host.timers().scheduleLoosely(EXPIRY_INTERVAL, this::deleteExpired);
+        host.timers().scheduleLoosely(TICK_INTERVAL, this::tick);
+    }
+
+    void makeRoom() {
+        tracking.limit(settings.number("tracking-table-max-keys"));
+        memory.makeRoom(!pause.isActive() && !copies.replication().isReplica());
+    }
+
+    /** Evicts some keys of a master as far as the policy allows it, and returns their number. */
+    long evict(Predicate<Bytes> keys) {
+        setTime();
+        return copies.replication().isReplica() || pause.isActive() ? 0 : memory.evictAll(keys);
     }
 
     private void setTime() {
@@ -199,8 +166,11 @@ final class RedisServer {
 
     private void serve(ClientState client, List<Bytes> request, Consumer<Reply> answer) {
         boolean isAsking = client.isAsking();
+        setTime();
         Optional<Reply> refusal = admission.refusal(client, request);
-        if (refusal.isEmpty() && pause.holds(admission.canReachReplicas(client, request))) {
+        if (refusal.isPresent()) {
+            statistics.rejected(commands.search(request), (Reply.Failure) refusal.get());
+        } else if (pause.isActive() && pause.holds(admission.canReachReplicas(client, request))) {
             client.setAsking(isAsking);
             pause.add(client, () -> serve(client, request, answer));
             return;
@@ -211,20 +181,34 @@ final class RedisServer {
             copies.whenVisible(() -> answer.accept(early.get()));
             return;
         }
-        setTime();
         Entry command = commands.find(request);
         if (command.spec().name().equals("ssubscribe")) {
             cluster.ifPresent(ClusterPart::endLostSubscriptions);
         }
         client.note(command.spec().name(), databases.get(0).nowMillis());
         Call call = new Call(request, client, databases.get(client.database()));
+
+        leases.changesBy(host.edge().rules() == null ? "" : client.address());
+        Reply reply = run(command, call);
+        if (call.rest().isEmpty()) {
+            finish(command, call, reply, answer);
+            return;
+        }
+        pause.set(Pause.Reason.SCRIPT, true);
+        host.workAside(call.rest().get(), late -> {
+            finish(command, call, late, answer);
+            host.execute(() -> pause.set(Pause.Reason.SCRIPT, false)); // after the messages of the script
+        });
+    }
+
+    /** Hands on the effects of a request that has run, and answers it unless it must wait. */
+    private void finish(Entry command, Call call, Reply reply, Consumer<Reply> answer) {
+        ClientState client = call.client();
         long offset = copies.replication().offset();
         long position = copies.position();
-        leases.changesBy(host.edge().rules() == null ? "" : client.address());
-        Reply reply = run(call, request);
         leases.changesBy("");
         queues.served(client);
-        tracking.handled(client, request.get(0));
+        tracking.handled(client, call.argument(0));
         effects.endGroup().ifPresent(write -> copies.note(write, command, call));
         if (copies.replication().offset() != offset) {
             client.setWrittenOffset(copies.replication().offset());
@@ -239,6 +223,15 @@ final class RedisServer {
             call.later().get().accept(late -> copies.whenVisible(() -> answer.accept(late)));
         } else {
             copies.whenVisible(() -> answer.accept(reply));
+        }
+    }
+
+    /** Sends a message at once. A long script runs beside the event loop, so its messages wait for its end. */
+    void send(Runnable sending) {
+        if (pause.isFor(Pause.Reason.SCRIPT)) {
+            host.execute(sending);
+        } else {
+            sending.run();
         }
     }
 
@@ -283,7 +276,7 @@ final class RedisServer {
     }
 
     /** Deletes keys that another server has got from a client's {@code MIGRATE}. */
-    private void deleteMoved(ClientState client, List<Bytes> keys) {
+    void deleteMoved(ClientState client, List<Bytes> keys) {
         copies.history().migrated(keys);
         List<Bytes> deletion = new ArrayList<>(List.of(DEL));
         deletion.addAll(keys);
@@ -291,34 +284,43 @@ final class RedisServer {
         client.setWrittenOffset(copies.replication().offset());
     }
 
-    private void refuseWaiters() {
-        waiters.all().forEach(waiter -> {
-            waiters.remove(waiter);
-            waiter.call().client().end();
-            waiter.whenServed().accept(Replication.ROLE_CHANGED);
-        });
-    }
-
-    /** Ends the wait of clients whose keys now belong to another node. */
-    private void redirectWaiters(ClusterGate gate) {
-        waiters.all()
-                .forEach(waiter -> gate.refusalOfWaiting(waiter).ifPresent(error -> {
-                    waiters.remove(waiter);
-                    waiter.whenServed().accept(Reply.error(error));
-                }));
-    }
-
     /**
      * Runs one command, and adds its effects to the present group. A transaction and a script run each of their commands with this method, so
      * that the effects of all their commands are one group.
      */
-    private Reply run(Call call, List<Bytes> request) {
+    private Reply run(Entry command, Call call) {
+        monitors.show(command.spec(), call, false);
+        countHits(command, call);
+        long startNanos = host.clock().nanos();
+        Reply reply = runCommand(command, call);
+        long micros = (host.clock().nanos() - startNanos) / 1_000;
+        statistics.ran(command.spec().name(), micros);
+        if (reply instanceof Reply.Failure error) {
+            statistics.failed(command.spec().name(), error);
+        }
+        slowLog.ran(command.spec(), call, micros);
+        monitors.show(command.spec(), call, true);
+        return reply;
+    }
+
+    private void countHits(Entry command, Call call) {
+        if (command.spec().flags().contains("readonly")) {
+            for (Bytes key : command.spec().keys(call.argumentsFrom(0))) {
+                boolean isHit = call.keys().find(key).isPresent();
+                statistics.add(isHit ? Statistics.Counter.KEYSPACE_HITS : Statistics.Counter.KEYSPACE_MISSES, 1);
+                if (!isHit) {
+                    events.publish(call.client().database(), key, "keymiss");
+                }
+            }
+        }
+    }
+
+    private Reply runCommand(Entry command, Call call) {
         int database = call.client().database();
         call.keys().setTouching(call.client().isTouching());
         try {
-            Entry command = commands.find(request);
             if (cluster.isPresent()) {
-                ClusterPart.require(command.spec().name(), request);
+                ClusterPart.require(command.spec().name(), call.argumentsFrom(0));
             }
             Reply reply = command.command().run(call);
             leaveEffects(database, command, call);
@@ -335,9 +337,18 @@ final class RedisServer {
         tracking.ended(command, call);
     }
 
-    /** Runs one request of a transaction. It never waits. */
+    private Reply runQueued(ClientState client, List<Bytes> request) {
+        return users.refusalInTransaction(client, commands.find(request), request)
+                .orElseGet(() -> runInside(client, request));
+    }
+
+    /** Runs one request of a transaction, of a script or of a master. It never waits. */
     Reply runInside(ClientState client, List<Bytes> request) {
-        return run(new Call(request, client, databases.get(client.database())), request);
+        try {
+            return run(commands.find(request), new Call(request, client, databases.get(client.database())));
+        } catch (CommandException unknown) {
+            return unknown.reply();
+        }
     }
 
     private void await(Call call, Call.Wait need, Consumer<Reply> answer) {
@@ -377,7 +388,16 @@ final class RedisServer {
                 || copies.replication().isWaiting(client);
     }
 
-    private ClusterMember clusterMember() {
+    /** {@return the mode that {@code HELLO} and {@code INFO} name} */
+    String mode() {
+        return sentinel.isPresent() ? "sentinel" : cluster.isPresent() ? "cluster" : "standalone";
+    }
+
+    Optional<ClusterGate> gate() {
+        return cluster.map(ClusterPart::gate);
+    }
+
+    ClusterMember clusterMember() {
         return cluster.map(ClusterPart::member)
                 .orElseThrow(() -> new CommandException("ERR This instance has cluster support disabled"));
     }
@@ -423,25 +443,10 @@ final class RedisServer {
                 .toList();
     }
 
-    /** Ends the wait of a client. */
-    private boolean unblock(ClientState client, Optional<Reply> reply) {
-        Optional<Waiter> waiting = waiters.of(client);
-        waiting.ifPresent(waiter -> {
-            waiters.remove(waiter);
-            waiter.whenServed().accept(reply.orElse(waiter.need().atTimeout()));
-        });
-        return waiting.isPresent();
-    }
-
     /** A client has connected. */
     void add(ClientState client) {
-        authentication.begin(client);
+        users.begin(client);
         clients.add(client);
-    }
-
-    /** {@return whether the client must still give the password} */
-    boolean needsPassword(ClientState client) {
-        return authentication.isMissing(client);
     }
 
     /** Forgets a client whose connection has ended. */
@@ -449,49 +454,16 @@ final class RedisServer {
         waiters.of(client).ifPresent(waiters::remove);
         queues.replied(client, false);
         pause.forget(client);
+        limits.forget(client);
         forgetSession(client);
         clients.remove(client);
     }
 
-    private void forgetSession(ClientState client) {
+    void forgetSession(ClientState client) {
+        monitors.forget(client);
         watched.forget(client);
         tracking.end(client);
         subscriptions.removeAll(client);
         copies.replication().forget(client);
-    }
-
-    /** Tells the waiting clients of one database that a key has changed. */
-    private final class Changes implements KeyspaceListener {
-
-        private final int database;
-
-        Changes(int database) {
-            this.database = database;
-        }
-
-        @Override
-        public void changed(Bytes key) {
-            leases.changed(database, key);
-            effects.changed(key);
-            events.changed(database, key);
-            tracking.changed(key);
-            watched.changed(database, key);
-            waiters.changed(database, key);
-        }
-
-        @Override
-        public void wake(Bytes key) {
-            waiters.changed(database, key);
-        }
-
-        @Override
-        public void expired(Bytes key) {
-            effects.expired(database, key);
-            events.expired(database, key);
-            queues.expired(database, key);
-            tracking.expired(key);
-            watched.changed(database, key);
-            waiters.changed(database, key);
-        }
     }
 }

@@ -2,12 +2,14 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.redis.internal.command.ClientState;
-import io.embeddedcluster.redis.internal.command.Clients;
 import io.embeddedcluster.redis.internal.command.Information;
 import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.command.server.ServerCommands;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.replication.ReplicationFields;
+import io.embeddedcluster.redis.internal.sentinel.Sentinel;
+import io.embeddedcluster.redis.internal.slots.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,68 +17,112 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/** The sections of {@code INFO} that every server has. They leave out the fields that describe the process of a real server, such as its memory. */
-final class ServerInformation {
+/**
+ * The sections of {@code INFO}. They leave out the fields about the allocator and the processor of a real server.
+ *
+ * @param startMillis when the server started, in milliseconds since 1970
+ */
+record ServerInformation(Host host, Settings settings, RedisServer server, long startMillis) {
 
-    private final Host host;
-    private final boolean isCluster;
-    private final long startMillis;
-
-    private ServerInformation(Host host, Settings settings, long startMillis) {
-        this.host = host;
-        this.isCluster = settings.isOn("cluster-enabled");
-        this.startMillis = startMillis;
-    }
-
-    /** @param startMillis when the server started, in milliseconds since 1970 */
-    static Information of(
-            Host host,
-            Settings settings,
-            long startMillis,
-            Clients clients,
-            Predicate<ClientState> isBlocked,
-            List<Keyspace> databases,
-            DataCopies copies) {
-        ServerInformation server = new ServerInformation(host, settings, startMillis);
+    Information sections() {
+        String runId = server.sentinel.map(Sentinel::id).orElseGet(() -> NodeId.random(host.random("run")));
         Information information = new Information();
-        information.add("Server", server::describe);
+        information.add("Server", () -> process(runId));
+        information.add("Clients", this::clients);
+        if (server.sentinel.isPresent()) {
+            information.add("Stats", this::statistics);
+            information.add("Sentinel", server.sentinel.get()::fields);
+            return information;
+        }
+        information.add("Memory", server.memory::fields);
+        information.add("Persistence", this::persistence);
+        information.add("Stats", this::statistics);
         information.add(
-                "Clients",
-                () -> fields(
-                        "connected_clients",
-                        clients.count(),
-                        "maxclients",
-                        settings.text("maxclients"),
-                        "blocked_clients",
-                        clients.all().stream().filter(isBlocked).count()));
-        information.add("Persistence", () -> persistence(copies));
-        information.add("Replication", () -> ReplicationFields.of(copies.replication(), settings));
-        information.add("Cluster", () -> fields("cluster_enabled", server.isCluster ? 1 : 0));
-        information.add("Keyspace", () -> describe(databases));
+                "Replication", () -> ReplicationFields.of(server.copies().replication(), settings));
+        information.add("Modules", Map::of);
+        information.add("Commandstats", server.statistics::commandFields);
+        information.add("Errorstats", server.statistics::errorFields);
+        information.add(
+                "Cluster",
+                () -> Information.fields("cluster_enabled", server.cluster().isPresent() ? 1 : 0));
+        information.add("Keyspace", () -> describe(server.databases));
         return information;
     }
 
-    private static Map<String, ?> persistence(DataCopies copies) {
-        Map<String, Object> fields = new LinkedHashMap<>(fields("loading", copies.isLoading() ? 1 : 0));
-        fields.putAll(copies.file().fields());
-        return fields;
-    }
-
-    private Map<String, ?> describe() {
+    private Map<String, ?> process(String runId) {
         long uptimeSeconds = (host.clock().wallMillis() - startMillis) / 1000;
-        return fields(
+        return Information.fields(
                 "redis_version",
                 ServerCommands.VERSION,
+                "redis_git_sha1",
+                "00000000",
+                "redis_git_dirty",
+                0,
                 "redis_mode",
-                isCluster ? "cluster" : "standalone",
+                server.mode(),
+                "os",
+                "JVM",
                 "arch_bits",
                 64,
+                "run_id",
+                runId,
                 "tcp_port",
                 host.network().port(),
+                "server_time_usec",
+                host.clock().wallMillis() * 1_000,
                 "uptime_in_seconds",
                 uptimeSeconds,
                 "uptime_in_days",
-                uptimeSeconds / 86_400);
+                uptimeSeconds / 86_400,
+                "hz",
+                settings.text("hz"),
+                "configured_hz",
+                settings.text("hz"));
+    }
+
+    private Map<String, ?> clients() {
+        return Information.fields(
+                "connected_clients",
+                count(client -> !client.isReplica()),
+                "maxclients",
+                settings.text("maxclients"),
+                "blocked_clients",
+                count(server::isBlocked),
+                "tracking_clients",
+                count(client -> server.tracking.mode(client).isPresent()),
+                "pubsub_clients",
+                count(server.subscriptions::has),
+                "total_blocking_keys",
+                server.waiters.keyCount(any -> true),
+                "total_blocking_keys_on_nokey",
+                server.waiters.keyCount(call -> call.isWord(0, "xreadgroup")));
+    }
+
+    private long count(Predicate<ClientState> some) {
+        return server.clients.all().stream().filter(some).count();
+    }
+
+    private Map<String, ?> persistence() {
+        Map<String, Object> fields =
+                Information.fields("loading", server.copies().isLoading() ? 1 : 0, "async_loading", 0);
+        fields.putAll(server.copies().snapshots().fields());
+        fields.putAll(server.copies().file().fields());
+        return fields;
+    }
+
+    private Map<String, ?> statistics() {
+        Map<String, Object> fields = server.statistics.counterFields();
+        fields.putAll(server.tracking.fields());
+        fields.put(
+                "pubsub_channels",
+                server.subscriptions.all(Subscriptions.Kind.CHANNEL).size());
+        fields.put(
+                "pubsub_patterns",
+                server.subscriptions.all(Subscriptions.Kind.PATTERN).size());
+        fields.put(
+                "pubsubshard_channels",
+                server.subscriptions.all(Subscriptions.Kind.SHARDED).size());
+        return fields;
     }
 
     private static Map<String, ?> describe(List<Keyspace> databases) {
@@ -94,14 +140,5 @@ final class ServerInformation {
             }
         }
         return described;
-    }
-
-    /** {@return a section} Each name stands before its value. */
-    private static Map<String, ?> fields(Object... namesAndValues) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            fields.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
-        }
-        return fields;
     }
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
+import io.embeddedcluster.redis.internal.replication.Replication;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The clients that wait for a value, as in {@code BLPOP}. A key serves its clients in the order in which they began to wait. If several keys get
@@ -42,11 +44,7 @@ final class Waiters {
             Place place = changed.iterator().next();
             changed.remove(place);
             for (Waiter waiter : List.copyOf(byKey.getOrDefault(place, Set.of()))) {
-                Optional<Reply> reply = waiter.need().tryAgain(place.key());
-                if (reply.isPresent()) {
-                    remove(waiter);
-                    waiter.whenServed().accept(reply.get());
-                }
+                waiter.need().tryAgain(place.key()).ifPresent(reply -> end(waiter, reply));
             }
         }
     }
@@ -66,8 +64,40 @@ final class Waiters {
         return wasWaiting;
     }
 
+    /** {@return the number of keys for which some commands wait} */
+    long keyCount(Predicate<Call> some) {
+        return byKey.values().stream()
+                .filter(ofKey -> ofKey.stream().map(Waiter::call).anyMatch(some))
+                .count();
+    }
+
+    /** Ends all waits and their connections, because the server has become a replica. */
+    void refuseAll() {
+        for (Waiter waiter : all()) {
+            waiter.call().client().end();
+            end(waiter, Replication.ROLE_CHANGED);
+        }
+    }
+
+    /** Ends the wait of clients whose keys now belong to another node. */
+    void redirect(ClusterGate gate) {
+        all().forEach(waiter -> gate.refusalOfWaiting(waiter).ifPresent(error -> end(waiter, Reply.error(error))));
+    }
+
+    /** Ends the wait of a client with a reply, or as at its timeout. Returns whether the client was waiting. */
+    boolean unblock(ClientState client, Optional<Reply> reply) {
+        Optional<Waiter> waiting = of(client);
+        waiting.ifPresent(waiter -> end(waiter, reply.orElse(waiter.need().atTimeout())));
+        return waiting.isPresent();
+    }
+
+    private void end(Waiter waiter, Reply reply) {
+        remove(waiter);
+        waiter.whenServed().accept(reply);
+    }
+
     /** {@return a copy of the set of all clients} */
-    Set<Waiter> all() {
+    private Set<Waiter> all() {
         Set<Waiter> all = new LinkedHashSet<>();
         byKey.values().forEach(all::addAll);
         return all;

@@ -315,6 +315,10 @@ public final class AppendOnlyFile {
      * their order.
      */
     public void whenVisible(Runnable action) {
+        if (held.isEmpty() && !isSyncedBeforeReplies() && !isBlocked()) {
+            action.run();
+            return;
+        }
         held.add(new Held(isSyncedBeforeReplies() ? writtenCount : 0, action));
         release();
     }
@@ -357,6 +361,7 @@ public final class AppendOnlyFile {
 
         fields.put("aof_enabled", increment == null ? 0 : 1);
         fields.put("aof_rewrite_in_progress", isRewriting ? 1 : 0);
+        fields.put("aof_rewrite_scheduled", 0);
         fields.put("aof_last_write_status", problem.isEmpty() ? "ok" : "err");
         if (increment != null) {
             fields.put("aof_current_size", bytes);

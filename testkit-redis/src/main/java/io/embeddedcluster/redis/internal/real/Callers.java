@@ -22,6 +22,9 @@ record Callers(List<ServerPorts> servers) implements ProgramPort.Owners {
     private static final Pattern PING = Pattern.compile("(?i)(\\*1\r\n\\$4\r\n)?PING\r\n");
     private static final Pattern REPLICA_PORT = Pattern.compile("listening-port(?:\\r\\n\\$\\d+\\r\\n| )(\\d+)\\r\\n");
 
+    /** The id of a sentinel begins with its port. */
+    private static final Pattern SENTINEL_PORT = Pattern.compile("sentinel-(\\d{8})-(?:cmd|pubsub)");
+
     /** {@return whether a connection with these first bytes belongs to the cluster bus} */
     static boolean isOfBus(ByteBuffer firstBytes) {
         return firstBytes.get(firstBytes.position()) == BUS.charAt(0);
@@ -48,6 +51,7 @@ record Callers(List<ServerPorts> servers) implements ProgramPort.Owners {
                 .matcher(text)
                 .results()
                 .findFirst()
+                .or(() -> SENTINEL_PORT.matcher(text).results().findFirst())
                 .map(port -> announcing(Integer.parseInt(port.group(1))));
     }
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.real;
 
 import io.embeddedcluster.internal.engine.process.Frames;
 import io.embeddedcluster.internal.host.live.TranslatedPort;
+import io.embeddedcluster.redis.internal.wire.ReplyFrames;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 /** Replaces the ports that the servers announce to one another by the ports for clients, and back. */
 record PortTranslation(List<ServerPorts> servers) {
 
-    /** The places at which errors and the replies of {@code CLUSTER}, {@code INFO} and {@code ROLE} name a port. */
-    private static final Pattern PORT =
-            Pattern.compile("(127\\.0\\.0\\.1(?::|\\r\\n:|\\r\\n\\$5\\r\\n)|port(?:[:=]|\\r\\n:))(\\d{5})(?!\\d)");
+    /** The places at which errors, sentinels and the replies of {@code CLUSTER}, {@code INFO} and {@code ROLE} name a port. */
+    private static final Pattern PORT = Pattern.compile(
+            "(127\\.0\\.0\\.1(?:[: ]|\\r\\n:|\\r\\n\\$5\\r\\n)|port(?:[:=]|\\r\\n\\$5\\r\\n|\\r\\n:))(\\d{5})(?!\\d)");
 
     /** All these ports have five digits, so the lengths in a reply stay right. */
     ByteBuffer forClient(ByteBuffer reply) {

@@ -5,18 +5,19 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Disturbance;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
-import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.engine.process.PauseSignals;
 import io.embeddedcluster.internal.engine.process.ProcessNodes;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.check.LossStory;
+import io.embeddedcluster.redis.internal.engine.Sentinels;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.node.ServerRole;
+import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /**
  * Runs processes of a real Redis or Valkey, each behind a node. So faults of links and requests reach them, also between two servers.
@@ -36,15 +38,14 @@ public final class RealRedisEngine extends ServersEngine {
     private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(2);
 
     private final ProcessNodes processes;
-    private final ServerPlan plan;
+
     private final List<ServerPorts> ports = new CopyOnWriteArrayList<>();
     private final List<RealServer> servers = new CopyOnWriteArrayList<>();
-    private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
+    private final List<RealServer> sentinels = new CopyOnWriteArrayList<>();
 
     private RealRedisEngine(ProcessNodes processes, ServerPlan plan) {
-        super(processes.live());
+        super(processes.live(), plan);
         this.processes = processes;
-        this.plan = plan;
     }
 
     /**
@@ -61,11 +62,12 @@ public final class RealRedisEngine extends ServersEngine {
     private void boot(Path program) {
         LiveNodes live = processes.live();
         Callers callers = new Callers(ports);
-        for (int number = 1; number <= plan.serverCount(); number++) {
-            int index = number - 1;
-            NodeName name = NodeName.of("redis", number);
-            NodeSlot<RealServerNode> slot =
-                    processes.add(name, 0, host -> new RealServerNode(host, processes, ports.get(index), ports));
+        ServerPlan plan = plan();
+        for (int next = 0; next < plan.serverCount() + plan.sentinels().count(); next++) {
+            int index = next;
+            NodeName name = nameOf(index);
+            NodeSlot<RealServerNode> slot = processes.add(
+                    name, 0, host -> new RealServerNode(host, processes, ports.get(index), ports, plan.sentinels()));
             ports.add(new ServerPorts(
                     name,
                     slot.address().getPort(),
@@ -73,15 +75,18 @@ public final class RealRedisEngine extends ServersEngine {
                     live.openProgramPort(callers),
                     processes.reservePort(name),
                     processes.reservePort(name)));
-            servers.add(new RealServer(slot, ports.get(index), plan, new PortTranslation(ports)));
-            nodes.add(new SlotControl(number, slot));
+            (ports.get(index).isSentinel() ? sentinels : servers)
+                    .add(new RealServer(slot, ports.get(index), plan, new PortTranslation(ports)));
+            register(slot);
         }
         ServerFiles files = new ServerFiles(plan, ports, processes.children());
         for (int index = 0; index < ports.size(); index++) {
-            processes.define(
-                    ports.get(index).name(),
-                    List.of(program.toString(), files.write(index).toString()),
-                    Process::destroy);
+            List<String> command = new ArrayList<>(
+                    List.of(program.toString(), files.write(index).toString()));
+            if (ports.get(index).isSentinel()) {
+                command.add("--sentinel");
+            }
+            processes.define(ports.get(index).name(), command, Process::destroy);
         }
         processes.start(() -> "");
         live.await("all servers serve their keys, and all replicas have their data", this::hasRecovered);
@@ -101,6 +106,7 @@ public final class RealRedisEngine extends ServersEngine {
                 NodeCapability.RESTART,
                 NodeCapability.LINK_FAULTS,
                 NodeCapability.REQUEST_FAULTS,
+                NodeCapability.CERTIFICATE_FAULTS,
                 NodeCapability.CHECK));
         if (PauseSignals.areAvailable()) {
             capabilities.add(NodeCapability.PAUSE);
@@ -122,18 +128,15 @@ public final class RealRedisEngine extends ServersEngine {
     }
 
     @Override
-    public List<NodeControl> nodes() {
-        return List.copyOf(nodes);
-    }
-
-    @Override
-    public boolean isCluster() {
-        return plan.isCluster();
+    public long evict(Predicate<Bytes> keys) {
+        throw unsupported("the eviction of a chosen key");
     }
 
     @Override
     public Topology topology() {
-        return new Topology(List.copyOf(servers));
+        return new Topology(
+                List.copyOf(servers),
+                new Sentinels(sentinels, plan().sentinels().masterName()));
     }
 
     @Override
@@ -195,6 +198,10 @@ public final class RealRedisEngine extends ServersEngine {
 
     @Override
     protected void closeNodes() {
-        processes.close();
+        try {
+            processes.close();
+        } finally {
+            super.closeNodes();
+        }
     }
 }

@@ -4,12 +4,15 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.process.Frames;
 import io.embeddedcluster.internal.engine.process.ProcessNodes;
+import io.embeddedcluster.redis.internal.command.Information;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.node.ServerRole;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.slots.SlotRange;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
+import io.embeddedcluster.redis.internal.wire.ReplyFrames;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,7 +46,9 @@ record RealServer(NodeSlot<RealServerNode> slot, ServerPorts ports, ServerPlan p
 
     @Override
     public Optional<Reply> run(List<Bytes> request) {
-        return send(request).map(ReplyFrames::parse);
+        return send(request)
+                .map(reply -> ports.isSentinel() ? translation.forClient(reply) : reply)
+                .map(ReplyFrames::parse);
     }
 
     /** The announced port accepts only replicas and the cluster bus. */
@@ -63,10 +68,14 @@ record RealServer(NodeSlot<RealServerNode> slot, ServerPorts ports, ServerPlan p
         }
         try (Socket socket = new Socket(InetAddress.getAllByName(LiveNodes.ADDRESS)[0], ports.process())) {
             socket.setSoTimeout(ANSWER_MILLIS);
-            if (plan.password().isPresent()) {
+            List<String> login =
+                    ports.isSentinel() ? plan.sentinels().password().stream().toList() : plan.operatorLogin();
+            if (!login.isEmpty()) {
                 exchange(
                         socket,
-                        List.of(Bytes.of("AUTH"), Bytes.of(plan.password().get())));
+                        Stream.concat(Stream.of("AUTH"), login.stream())
+                                .map(Bytes::of)
+                                .toList());
             }
             return Optional.of(exchange(socket, request));
         } catch (IOException hasEnded) {
@@ -91,11 +100,7 @@ record RealServer(NodeSlot<RealServerNode> slot, ServerPorts ports, ServerPlan p
     }
 
     private static String field(String info, String name) {
-        return info.lines()
-                .filter(line -> line.startsWith(name + ":"))
-                .findFirst()
-                .map(line -> line.substring(name.length() + 1))
-                .orElse("");
+        return Information.read(info).getOrDefault(name, "");
     }
 
     @Override

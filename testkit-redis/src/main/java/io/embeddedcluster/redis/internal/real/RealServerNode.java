@@ -11,6 +11,7 @@ import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,15 +22,18 @@ final class RealServerNode extends ProcessNode {
     private final Host host;
     private final ServerPorts own;
     private final List<ServerPorts> servers;
+    private final SentinelSpec sentinels;
 
     /** This server never starts. It only knows which arguments of a command are keys. */
     private final RedisNode commands;
 
-    RealServerNode(Host host, ProcessNodes processes, ServerPorts own, List<ServerPorts> servers) {
+    RealServerNode(
+            Host host, ProcessNodes processes, ServerPorts own, List<ServerPorts> servers, SentinelSpec sentinels) {
         super(host, processes.process(own.name()), own.process(), reason -> processes.died(own.name(), reason));
         this.host = host;
         this.own = own;
         this.servers = servers;
+        this.sentinels = sentinels;
         this.commands = new RedisNode(
                 host,
                 new NodeSetup(
@@ -41,6 +45,9 @@ final class RealServerNode extends ProcessNode {
 
     @Override
     protected void listenForProcess() {
+        if (own.isSentinel()) {
+            new SentinelPeriods(sentinels, host.timers(), toProcess(own.process()));
+        }
         for (ServerPorts peer : servers) {
             if (!peer.equals(own)) {
                 Network.StreamAcceptor toPeer = stream ->
@@ -59,6 +66,9 @@ final class RealServerNode extends ProcessNode {
 
     @Override
     protected StreamHandler acceptClient(Stream stream) {
-        return relay(stream, new RedisConversation(stream.peer(), commands::subjects, new PortTranslation(servers)));
+        return relay(
+                stream,
+                new RedisConversation(
+                        stream.peer(), commands::subjects, new PortTranslation(servers), own.isSentinel()));
     }
 }

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.redis.internal.node.PushedMessages;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
+import io.embeddedcluster.redis.internal.wire.ReplyFrames;
 import io.embeddedcluster.redis.internal.wire.ReplyWriter;
 import io.embeddedcluster.redis.internal.wire.RequestException;
 import io.embeddedcluster.redis.internal.wire.RequestReader;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** RESP between one client and a real server. Threading: the event loop of the node. */
 final class RedisConversation implements Conversation {
@@ -31,6 +33,7 @@ final class RedisConversation implements Conversation {
     private final String peer;
     private final Function<List<Bytes>, List<RequestSubject>> keys;
     private final PortTranslation ports;
+    private final boolean isWithSentinel;
 
     /** In RESP2, a message looks like the reply of another command. So it counts as a message only on a connection with subscriptions. */
     private boolean isSubscriber;
@@ -39,7 +42,12 @@ final class RedisConversation implements Conversation {
     private boolean areRepliesOff;
     private boolean skipsReply;
 
-    RedisConversation(String peer, Function<List<Bytes>, List<RequestSubject>> keys, PortTranslation ports) {
+    RedisConversation(
+            String peer,
+            Function<List<Bytes>, List<RequestSubject>> keys,
+            PortTranslation ports,
+            boolean isWithSentinel) {
+        this.isWithSentinel = isWithSentinel;
         this.peer = peer;
         this.keys = keys;
         this.ports = ports;
@@ -87,7 +95,7 @@ final class RedisConversation implements Conversation {
 
     @Override
     public Frames responses() {
-        return new ReplyFrames();
+        return new ReplyFrames(isWithSentinel ? ports::forClient : UnaryOperator.identity());
     }
 
     @Override

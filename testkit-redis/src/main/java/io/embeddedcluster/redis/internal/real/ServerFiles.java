@@ -3,6 +3,9 @@ package io.embeddedcluster.redis.internal.real;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.redis.internal.engine.ServerPlan;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
+import io.embeddedcluster.redis.internal.sentinel.SentinelSpec;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
 import io.embeddedcluster.redis.internal.slots.NodeId;
 import java.io.IOException;
@@ -11,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Writes the files with which real servers start. The servers of a cluster know one another from the start. */
 record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses children) {
@@ -36,7 +41,45 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
                 "bind " + LiveNodes.ADDRESS,
                 "port " + ports.process(),
                 "dir " + quoted(folder.toString()),
-                "pidfile " + quoted(children.pidFile(ports.name().value()).toString()),
+                "pidfile " + quoted(children.pidFile(ports.name().value()).toString())));
+        lines.addAll(ports.isSentinel() ? ofSentinel(ports) : ofServer(index));
+        return lines;
+    }
+
+    private List<String> ofSentinel(ServerPorts own) {
+        SentinelSpec spec = plan.sentinels();
+        List<String> lines = new ArrayList<>(List.of(
+                "sentinel myid " + SentinelSeat.id(own.announced()),
+                "sentinel announce-ip " + LiveNodes.ADDRESS,
+                "sentinel announce-port " + own.announced()));
+        BiConsumer<String, Object> ofMaster =
+                (name, value) -> lines.add("sentinel " + name + " " + spec.masterName() + " " + value);
+        ofMaster.accept("monitor", address(servers.get(0)) + " " + spec.quorum());
+        ofMaster.accept("down-after-milliseconds", spec.downAfterMillis());
+        ofMaster.accept("failover-timeout", spec.failoverTimeoutMillis());
+        ofMaster.accept("parallel-syncs", spec.parallelSyncCount());
+        if (!plan.operatorLogin().isEmpty()) {
+            ofMaster.accept("auth-user", plan.operatorLogin().get(0));
+            ofMaster.accept("auth-pass", quoted(plan.operatorLogin().get(1)));
+        }
+        for (ServerPorts peer : servers.subList(1, servers.size())) {
+            if (!peer.isSentinel()) {
+                ofMaster.accept("known-replica", address(peer));
+            } else if (!peer.equals(own)) {
+                ofMaster.accept("known-sentinel", address(peer) + " " + SentinelSeat.id(peer.announced()));
+            }
+        }
+        spec.password().ifPresent(password -> lines.add("requirepass " + quoted(password)));
+        return lines;
+    }
+
+    private static String address(ServerPorts node) {
+        return LiveNodes.ADDRESS + " " + node.announced();
+    }
+
+    private List<String> ofServer(int index) {
+        ServerPorts ports = servers.get(index);
+        List<String> lines = new ArrayList<>(List.of(
                 "save \"\"",
                 "enable-debug-command local",
                 "repl-diskless-sync-delay 0",
@@ -49,9 +92,16 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
                     "cluster-announce-port " + ports.announced(),
                     "cluster-announce-bus-port " + ports.announcedBus()));
         } else if (index > 0) {
-            lines.add("replicaof " + LiveNodes.ADDRESS + " " + servers.get(0).announced());
+            lines.add("replicaof " + address(servers.get(0)));
         }
-        plan.password().ifPresent(password -> lines.add("masterauth " + quoted(password)));
+        if (!plan.operatorLogin().isEmpty()) {
+            lines.addAll(List.of(
+                    "masteruser " + plan.operatorLogin().get(0),
+                    "masterauth " + quoted(plan.operatorLogin().get(1))));
+        }
+        plan.users()
+                .forEach(user -> lines.add("user " + quoted(user.name()) + " "
+                        + user.rules().stream().map(ServerFiles::quoted).collect(Collectors.joining(" "))));
         plan.config().forEach((name, value) -> lines.add(name + " " + quoted(value)));
         return lines;
     }

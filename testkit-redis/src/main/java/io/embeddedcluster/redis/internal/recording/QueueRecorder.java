@@ -51,12 +51,22 @@ public final class QueueRecorder {
 
     /** A key has expired. */
     public void expired(int database, Bytes key) {
+        addOfWholeQueue(database, key, QueueEvent.Kind.DISCARDED, Map.of());
+    }
+
+    /** The server has evicted a key. No client has asked for this, so the jobs of a queue count as lost. */
+    public void evicted(int database, Bytes key) {
+        addOfWholeQueue(
+                database, key, QueueEvent.Kind.VANISHED, Map.of(QueueEvent.REASON, "Redis has evicted the queue"));
+    }
+
+    private void addOfWholeQueue(int database, Bytes key, QueueEvent.Kind kind, Map<String, String> fields) {
         if (log.isOn()) {
             String queue = new QueueRecording.Place(database, key).name();
             recording
                     .place(queue)
-                    .ifPresent(known -> log.add(new QueueEvent(
-                            QueueEvent.Kind.DISCARDED, queue, "", Map.of(), "", "", Answer.SENT, log.tick())));
+                    .ifPresent(
+                            known -> log.add(new QueueEvent(kind, queue, "", fields, "", "", Answer.SENT, log.tick())));
         }
     }
 

@@ -14,15 +14,24 @@ import java.util.Set;
 /** Keeps the parts of one request that a history shows, and gives its reply an outcome. */
 final class RecordedRequest {
 
-    /** The arguments or the reply of these commands can contain a password. So can those of an unknown command, such as {@code ACL SETUSER}. */
+    /** The arguments or the reply of these commands can contain a password. So can those of an unknown command, and of {@code ACL}. */
     private static final Set<String> SECRET = Set.of("auth", "hello", "config-get", "config-set", "migrate");
 
     /** These commands can fail after they have changed data. */
-    private static final Set<String> FAILING_HALFWAY = Set.of("eval", "evalsha", "migrate");
+    private static final Set<String> FAILING_HALFWAY = Set.of("eval", "evalsha", "fcall", "migrate");
 
     /** With these errors, a command has not begun. */
     private static final Set<String> REFUSALS = Set.of(
-            "ASK", "CLUSTERDOWN", "CROSSSLOT", "LOADING", "MASTERDOWN", "MOVED", "NOAUTH", "NOSCRIPT", "TRYAGAIN");
+            "ASK",
+            "CLUSTERDOWN",
+            "CROSSSLOT",
+            "LOADING",
+            "MASTERDOWN",
+            "MOVED",
+            "NOAUTH",
+            "NOPERM",
+            "NOSCRIPT",
+            "TRYAGAIN");
 
     private final String function;
     private final String key;
@@ -39,7 +48,7 @@ final class RecordedRequest {
                 .orElseGet(() -> Excerpt.of(request.get(0).toBuffer()).toLowerCase(Locale.ROOT));
         this.function = name.replace('|', '-');
         this.key = firstKey.map(bytes -> Excerpt.of(bytes.toBuffer())).orElse("");
-        this.isSecret = command.isEmpty() || SECRET.contains(function);
+        this.isSecret = command.isEmpty() || SECRET.contains(function) || name.startsWith("acl|");
         this.canFailHalfway = command.isPresent() && FAILING_HALFWAY.contains(function);
         this.arguments =
                 isSecret ? "" : arguments(request.subList(name.contains("|") ? 2 : 1, request.size()), firstKey);

@@ -2,7 +2,10 @@ package io.embeddedcluster.redis.internal.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Immutable bytes: a key, a value, or an argument of a command. They are sorted as Redis sorts them, by unsigned bytes. */
@@ -71,7 +74,24 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** {@return whether this is the word, in upper or lower case} */
     public boolean isWord(String word) {
-        return content.length == word.length() && text().equalsIgnoreCase(word);
+        if (content.length != word.length()) {
+            return false;
+        }
+        for (int i = 0; i < content.length; i++) {
+            if (Character.toLowerCase(at(i)) != Character.toLowerCase(word.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** {@return a hash that every JVM has, such as {@code SHA-1}, in hexadecimal digits} */
+    public String digest(String algorithm) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(content));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has " + algorithm, e);
+        }
     }
 
     /** {@return the bytes as a text in UTF-8} */

@@ -20,6 +20,11 @@ public final class CommandException extends RuntimeException {
         return new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
     }
 
+    /** {@return the error of a replica that has lost its master, and must not serve old data} */
+    public static CommandException masterDown() {
+        return new CommandException("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
+    }
+
     /** {@return the error for arguments in an order or combination that the command does not know} */
     public static CommandException syntax() {
         return new CommandException("ERR syntax error");

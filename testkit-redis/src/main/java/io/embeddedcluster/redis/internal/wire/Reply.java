@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.wire;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 
 /** A reply to a client. Some replies have another form in version 3 of the protocol than in version 2. */
@@ -17,6 +18,17 @@ public sealed interface Reply {
 
     /** Writes this reply in the version of the writer. */
     void writeTo(ReplyWriter writer);
+
+    /** {@return the values and the numbers in an array or a map, as texts} */
+    static List<String> words(Reply reply) {
+        return !(reply instanceof Many many)
+                ? List.of()
+                : many.elements.stream()
+                        .map(part -> part instanceof Bulk bulk
+                                ? bulk.bytes.text()
+                                : part instanceof Whole whole ? Long.toString(whole.number) : "")
+                        .toList();
+    }
 
     /** {@return a number} */
     static Reply of(long number) {
@@ -60,6 +72,20 @@ public sealed interface Reply {
      */
     static Reply map(List<? extends Reply> keysAndValues) {
         return new Many('%', List.copyOf(keysAndValues));
+    }
+
+    /** {@return an array of values in UTF-8} */
+    static Reply texts(Collection<String> texts) {
+        return of(texts.stream().map(Reply::of).toList());
+    }
+
+    /** {@return a map} Each name stands before its value, which is a reply, a number or a text. */
+    static Reply fields(Object... namesAndValues) {
+        return map(Arrays.stream(namesAndValues)
+                .map(each -> each instanceof Reply reply
+                        ? reply
+                        : each instanceof Number number ? of(number.longValue()) : of(each.toString()))
+                .toList());
     }
 
     /** {@return a message that answers no request; in version 2 an array} */
@@ -187,6 +213,7 @@ public sealed interface Reply {
      * @param type in version 3; in version 2 it is always an array
      */
     record Many(char type, List<Reply> elements) implements Reply {
+
         @Override
         public void writeTo(ReplyWriter writer) {
             boolean isMap = type == '%' && writer.isThird();

@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,18 +27,16 @@ class RedisProgramTest {
     private BufferedReader out;
     private PrintWriter in;
 
-    @BeforeEach
-    void start() throws IOException {
-        process = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "start",
-                        "--history",
-                        "--config",
-                        "cluster-node-timeout=500"))
+    private void start(String... options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "start"));
+        command.addAll(List.of(options));
+        process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         out = process.inputReader(StandardCharsets.UTF_8);
@@ -56,7 +54,37 @@ class RedisProgramTest {
     }
 
     @Test
+    void programStartsSentinelsWithTlsAndAUser() throws IOException {
+        start(
+                "--single",
+                "--replicas",
+                "1",
+                "--sentinels",
+                "3",
+                "--sentinel-config",
+                "master-name=shop",
+                "--tls",
+                "--user",
+                "shop:secret ~cart:* +@all");
+
+        assertThat(out.readLine()).matches("redis\\.nodes=(127\\.0\\.0\\.1:\\d+,?){2}");
+        assertThat(out.readLine()).matches("redis\\.sentinels=(127\\.0\\.0\\.1:\\d+,?){3}");
+        assertThat(out.readLine()).isEqualTo("redis.sentinel.master=shop");
+        assertThat(Path.of(out.readLine().substring("redis.tls.ca=".length())))
+                .content()
+                .contains("CERTIFICATE");
+        assertThat(out.lines().filter("ready"::equals).findFirst()).isPresent();
+        assertThat(ask("kill redis-1")).isEqualTo("ok");
+        assertThat(ask("await master 0")).isEqualTo("ok redis-2");
+        assertThat(ask("start redis-1")).isEqualTo("ok");
+        assertThat(ask("await recovered")).isEqualTo("ok");
+        assertThat(ask("evict cart:*")).startsWith("error no running master can evict");
+        assertThat(ask("quit")).isEqualTo("ok");
+    }
+
+    @Test
     void programObeysCommands(@TempDir Path folder) throws IOException, InterruptedException {
+        start("--history", "--config", "cluster-node-timeout=500");
         String nodes = out.readLine();
         assertThat(nodes).matches("redis\\.nodes=(127\\.0\\.0\\.1:\\d+,?){6}");
         assertThat(out.readLine()).startsWith("toxiproxy.url=");

@@ -37,7 +37,7 @@ class EffectsTest {
 
     @Test
     void transactionHandsOnOneGroup() {
-        effects.expired(0, Bytes.of("a"));
+        effects.deleted(0, words("DEL a"));
         effects.changed(Bytes.of("a"));
         effects.add(0, call("INCR a"));
         Call random = call("SPOP b");

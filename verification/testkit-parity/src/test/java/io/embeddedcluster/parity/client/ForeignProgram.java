@@ -10,6 +10,7 @@ import io.embeddedcluster.toxiproxy.InJvmToxiproxy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -94,6 +95,35 @@ final class ForeignProgram {
                 process.outputWriter().append("healed\n").flush();
             });
             cluster.check();
+        }
+    }
+
+    /** Runs the program with sentinels, TLS and a user. It must write before and after the death of the master, and after a split. */
+    static void assertFollowsSentinels(String engine, List<String> command) throws Exception {
+        try (RedisCluster redis = RedisCluster.builder()
+                .engine(engine)
+                .singleServer()
+                .replicasPerMaster(2)
+                .sentinels(3)
+                .tls(true)
+                .user("shop", "secret")
+                .start()) {
+            List<String> all = new ArrayList<>(
+                    append(command, redis.trustedCertificate().orElseThrow().pemPath()));
+            redis.sentinels().forEach(sentinel -> all.add(sentinel.address().split(":", 2)[1]));
+            assertHolds(all, (process, out) -> {
+                process.outputWriter().append("coat\n").flush();
+                assertThat(out.readLine()).isEqualTo("1");
+                redis.await().isRecovered();
+                redis.masterOf("cart").kill();
+                process.outputWriter().append("hat\n").flush();
+                assertThat(out.readLine()).isEqualTo("2");
+                redis.restart(redis.servers());
+                replaceMasterInASplit(redis);
+                process.outputWriter().append("scarf\n").close();
+                awaitLine(out, "3");
+            });
+            redis.check();
         }
     }
 

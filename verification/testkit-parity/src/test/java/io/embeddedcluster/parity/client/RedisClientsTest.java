@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,18 +26,46 @@ class RedisClientsTest {
 
     @Test
     void redisPyGoesOnThroughKillRestartAndSplit() throws Exception {
-        assumeTrue(
-                ForeignProgram.succeeds(PYTHON, "-c", "import redis.cluster"),
-                "needs the Debian package python3-redis, and its " + PYTHON);
+        assumeRedisPy();
         ForeignProgram.assertHoldsWhenTheMasterDies(List.of(PYTHON, ForeignProgram.source("keys.py")));
     }
 
     @Test
     void ioredisGoesOnThroughKillRestartAndSplit() throws Exception {
+        assumeIoredis();
+        ForeignProgram.assertHoldsWhenTheMasterDies(List.of("env", MODULES, "node", ForeignProgram.source("keys.js")));
+    }
+
+    @Test
+    void redisPyAndIoredisFollowOurSentinels() throws Exception {
+        assertBothFollowSentinels("embedded");
+    }
+
+    @Test
+    @Tag("comparison")
+    void redisPyAndIoredisFollowRealSentinels() throws Exception {
+        assertBothFollowSentinels("redis");
+    }
+
+    private static void assertBothFollowSentinels(String engine) throws Exception {
+        assumeRedisPy();
+        assumeIoredis();
+
+        ForeignProgram.assertFollowsSentinels(engine, List.of(PYTHON, ForeignProgram.source("sentinel.py")));
+        ForeignProgram.assertFollowsSentinels(
+                engine, List.of("env", MODULES, "node", ForeignProgram.source("sentinel.js")));
+    }
+
+    private static void assumeRedisPy() throws Exception {
+        assumeTrue(
+                ForeignProgram.succeeds(PYTHON, "-c", "import redis.cluster"),
+                "needs the Debian package python3-redis, and its " + PYTHON);
+    }
+
+    private static void assumeIoredis() throws Exception {
         assumeTrue(
                 ForeignProgram.succeeds("env", MODULES, "node", "-e", "require('ioredis')"),
                 "needs Node.js, and ioredis in " + MODULES);
-        ForeignProgram.assertHoldsWhenTheMasterDies(List.of("env", MODULES, "node", ForeignProgram.source("keys.js")));
     }
 
     @Test

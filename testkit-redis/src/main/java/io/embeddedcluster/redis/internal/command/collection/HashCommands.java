@@ -15,6 +15,7 @@ import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -118,15 +119,23 @@ public final class HashCommands {
             throw new CommandException("ERR increment would produce NaN or Infinity");
         }
         Bytes text = sum.text();
-        replace(call, text);
+        OptionalLong expiry = replace(call, text);
         // Another machine can calculate with other floating-point numbers.
-        call.replaceEffects(List.of(Call.command("HSET", call.argument(1), call.argument(2), text)));
+        List<List<Bytes>> effects =
+                new ArrayList<>(List.of(Call.command("HSET", call.argument(1), call.argument(2), text)));
+        expiry.ifPresent(millis -> effects.add(HashValue.expiryCommand(call.argument(1), call.argument(2), millis)));
+        call.replaceEffects(effects);
         return Reply.of(text);
     }
 
-    private void replace(Call call, Bytes value) {
-        hashForChange(call).put(call.argument(2), value);
+    /** {@return the expiry of the field, which stays} */
+    private OptionalLong replace(Call call, Bytes value) {
+        HashValue hash = hashForChange(call);
+        OptionalLong expiry = hash.expiry(call.argument(2));
+        hash.put(call.argument(2), value);
+        expiry.ifPresent(millis -> hash.expireAt(call.argument(2), millis));
         call.keys().changed(call.argument(1));
+        return expiry;
     }
 
     private static Reply delete(Call call) {
@@ -227,10 +236,11 @@ public final class HashCommands {
         }
         ScanOptions options = ScanOptions.of(call, 3);
         Page page = hash.get().scan(cursor, options.count());
+        List<Bytes> fields = page.keys().stream().filter(options.pattern()).toList();
         return ScanOptions.page(
                 page.cursor(),
-                withValues(
-                        hash.get(),
-                        page.keys().stream().filter(options.pattern()).toList()));
+                options.hasValues()
+                        ? withValues(hash.get(), fields)
+                        : fields.stream().map(Reply::of).toList());
     }
 }

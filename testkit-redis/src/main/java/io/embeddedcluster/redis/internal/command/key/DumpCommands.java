@@ -65,6 +65,9 @@ public final class DumpCommands {
             call.keys().expireAt(key, expiryMillis);
         }
         call.keys().setIdle(key, options.idleSeconds * 1_000);
+        if (options.hasFrequency) {
+            call.keys().setFrequency(key, options.frequency);
+        }
         call.replaceEffects(List.of(Call.command("RESTORE", key, expiryMillis, call.argument(3), "REPLACE", "ABSTTL")));
         return Reply.OK;
     }
@@ -75,6 +78,7 @@ public final class DumpCommands {
                 .orElseThrow(() -> new CommandException("ERR DUMP payload version or checksum are wrong"));
         Keyspace read = new Keyspace(NO_LISTENER);
         read.setTime(call.nowMillis());
+        read.setObeying(true);
         commands.forEach(command -> table.find(command).command().run(new Call(command, call.client(), read)));
         return read;
     }
@@ -85,10 +89,12 @@ public final class DumpCommands {
         private boolean replaces;
         private boolean isAbsolute;
         private long idleSeconds;
+        private boolean hasFrequency;
+        private long frequency;
 
         Options(Call call) {
             boolean hasIdleTime = false;
-            boolean hasFrequency = false;
+
             for (int i = 4; i < call.count(); i++) {
                 boolean hasNext = i + 1 < call.count();
                 if (call.isWord(i, "replace")) {
@@ -103,7 +109,7 @@ public final class DumpCommands {
                     }
                 } else if (call.isWord(i, "freq") && hasNext && !hasIdleTime) {
                     hasFrequency = true;
-                    long frequency = call.whole(++i);
+                    frequency = call.whole(++i);
                     if (frequency < 0 || frequency > 255) {
                         throw new CommandException("ERR Invalid FREQ value, must be >= 0 and <= 255");
                     }

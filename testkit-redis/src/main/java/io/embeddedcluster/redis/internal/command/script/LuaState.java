@@ -41,6 +41,7 @@ final class LuaState implements AutoCloseable {
     private final int toBytes;
 
     private final int compile;
+    private final int runLibrary;
     private final int run;
     private final int callInfo;
     private @Nullable Throwable defect;
@@ -65,9 +66,10 @@ final class LuaState implements AutoCloseable {
         push(libraries);
         push(isLate);
         lua.push(state -> enclose());
-        lua.pCall(3, 3);
+        lua.pCall(3, 4);
         callInfo = lua.ref();
         run = lua.ref();
+        runLibrary = lua.ref();
         compile = lua.ref();
     }
 
@@ -99,26 +101,56 @@ final class LuaState implements AutoCloseable {
      * @return its number, for {@link #run}
      * @throws LuaException if the text is no program
      */
-    int compile(Bytes program) {
+    int compile(Bytes program, String source) {
         lua.refGet(compile);
         push(program);
-        call(1, 2);
-        if (lua.isNil(-2)) {
-            Object refusal = value(-1);
-            lua.pop(2);
-            throw new LuaException(refusal);
-        }
-        lua.pop(1);
+        lua.push(source);
+        callForOneResult(2);
         return lua.ref();
     }
 
-    /** {@return whether the program has ended without an error, and its first result or a table with the error} */
-    Object[] run(int program, LuaTable keys, LuaTable arguments) {
-        lua.refGet(run);
+    private void callForOneResult(int arguments) {
+        if (!call(arguments, 2) || lua.isNil(-2)) {
+            Object refusal = value(-1);
+            lua.setTop(0);
+            throw new LuaException(refusal);
+        }
+        lua.pop(1);
+    }
+
+    /**
+     * Runs the program of a library, and forgets it.
+     *
+     * @return the arguments of each {@code redis.register_function}, by the number of the function for {@link #run}
+     * @throws LuaException if the program fails
+     */
+    Map<Integer, LuaTable> runLibrary(int program) {
+        lua.refGet(runLibrary);
         lua.refGet(program);
+        forget(program);
+        callForOneResult(1);
+        Map<Integer, LuaTable> functions = new LinkedHashMap<>();
+        for (int index = 1; index <= lua.rawLength(-1); index++) {
+            lua.rawGetI(-1, index);
+            lua.getField(-1, "callback");
+            functions.put(lua.ref(), (LuaTable) pop());
+        }
+        lua.pop(1);
+        return functions;
+    }
+
+    void forget(int program) {
+        lua.unref(program);
+    }
+
+    /** {@return whether the program has ended without an error, and its first result or a table with the error} */
+    Object[] run(Script script, LuaTable keys, LuaTable arguments) {
+        lua.refGet(run);
+        lua.refGet(script.program());
         push(keys);
         push(arguments);
-        boolean isDone = call(3, 2);
+        push(script.isFunction());
+        boolean isDone = call(4, 2);
         Object[] results = isDone ? new Object[] {value(-2), value(-1)} : new Object[] {false, NIL};
         lua.setTop(0);
         Throwable problem = defect;

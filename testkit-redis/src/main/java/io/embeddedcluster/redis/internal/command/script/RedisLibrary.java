@@ -7,10 +7,7 @@ import io.embeddedcluster.redis.internal.command.server.ServerCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +40,9 @@ final class RedisLibrary {
     private boolean isReadOnly;
     private boolean hasWritten;
 
+    /** The server asks for the memory of a script with flags before the script begins. */
+    private boolean needsMemory;
+
     RedisLibrary(CommandTable commands, ScriptServer server) {
         this.commands = commands;
         this.server = server;
@@ -50,11 +50,7 @@ final class RedisLibrary {
 
     /** {@return the SHA-1 of a text, in hexadecimal digits} */
     static String digest(Bytes text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(text.toArray()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-1", e);
-        }
+        return text.digest("SHA-1");
     }
 
     LuaTable table() {
@@ -100,9 +96,8 @@ final class RedisLibrary {
 
     /** Begins a script. */
     void begin(Script script, ClientState caller, List<Bytes> keys, boolean readsOnly) {
-        client = new ClientState(caller.id(), caller.address());
-        client.selectDatabase(caller.database());
-        client.setReadOnly(caller.isReadOnly());
+        client = caller.forScript();
+        needsMemory = script.flags().isEmpty();
         declaredKeys = Set.copyOf(keys);
         mayCrossSlots = script.mayCrossSlots();
         firstKey = keys.stream().findFirst();
@@ -155,11 +150,18 @@ final class RedisLibrary {
         if (spec.flags().contains("noscript")) {
             throw new CommandException("ERR This Redis command is not allowed from script");
         }
+        if (server.refusesStaleData() && !spec.flags().contains("stale")) {
+            throw new CommandException("ERR Can not execute the command on a stale replica");
+        }
+        server.users().require(client, command, request);
         if (isReadOnly && (spec.isWrite() || REPLICATED.contains(spec.name()))) {
             throw new CommandException("ERR Write commands are not allowed from read-only scripts.");
         }
         if (spec.isWrite() && !hasWritten) {
             server.requireWritable();
+            if (needsMemory && spec.flags().contains("denyoom")) {
+                server.requireMemory();
+            }
             hasWritten = true;
         }
         List<Bytes> keys = command.keys().apply(request);
@@ -242,15 +244,14 @@ final class RedisLibrary {
         return Values.NONE;
     }
 
-    /** Every user can run every command. */
     private Object[] checkAccess(Arguments call) {
         try {
-            if (commands.search(request(call)).isEmpty()) {
-                throw new CommandException("ERR Invalid command passed to redis.acl_check_cmd()");
-            }
+            List<Bytes> request = request(call);
+            CommandTable.Entry command = commands.searchComplete(request)
+                    .orElseThrow(() -> new CommandException("ERR Invalid command passed to redis.acl_check_cmd()"));
+            return new Object[] {server.users().allow(client, command, request)};
         } catch (CommandException refusal) {
             throw new LuaException(LuaValues.table("err", Bytes.of(String.valueOf(refusal.getMessage()))));
         }
-        return new Object[] {true};
     }
 }

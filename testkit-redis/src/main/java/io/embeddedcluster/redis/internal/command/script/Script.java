@@ -8,19 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A script that the server knows.
+ * A script or a function that the server knows.
  *
- * @param digest the SHA-1 of its text
+ * @param name of a function, or the SHA-1 of the text of a script
  * @param program its number in the interpreter
  * @param flags of its first line, as in {@code #!lua flags=no-writes}; empty if it has no such line
  */
-record Script(String digest, int program, Optional<Set<String>> flags) {
+record Script(String name, int program, Optional<Set<String>> flags, boolean isFunction) {
 
     static final String NO_WRITES = "no-writes";
     static final String NO_CLUSTER = "no-cluster";
     private static final String CROSS_SLOT = "allow-cross-slot-keys";
 
-    private static final Set<String> FLAGS = Set.of(NO_WRITES, "allow-oom", "allow-stale", NO_CLUSTER, CROSS_SLOT);
+    static final String ALLOW_OOM = "allow-oom";
+    static final String ALLOW_STALE = "allow-stale";
+    static final List<String> FLAGS = List.of(NO_WRITES, ALLOW_OOM, ALLOW_STALE, NO_CLUSTER, CROSS_SLOT);
 
     /**
      * Reads a script.
@@ -40,7 +42,7 @@ record Script(String digest, int program, Optional<Set<String>> flags) {
             program = text.slice(end, text.length());
         }
         try {
-            return new Script(digest, lua.compile(program), flags);
+            return new Script(digest, lua.compile(program, "@user_script"), flags, false);
         } catch (LuaException refusal) {
             throw new CommandException(
                     "ERR Error compiling script (new function): " + Values.latin((Bytes) refusal.value()));

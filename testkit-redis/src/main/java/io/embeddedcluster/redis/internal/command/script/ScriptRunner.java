@@ -1,78 +1,137 @@
 package io.embeddedcluster.redis.internal.command.script;
 
-import io.embeddedcluster.redis.internal.command.ClientState;
+import io.embeddedcluster.internal.host.Clock;
+import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.Map;
+import java.util.function.Supplier;
 
-/** Runs the scripts of one server. They share the global variables, which they cannot change. */
+/**
+ * Runs the scripts or the functions of one server. They share the global variables, which they cannot change.
+ *
+ * <p>Threading: the event loop of the node; for a long script, the thread of {@link Host#workAside}.
+ */
 final class ScriptRunner implements AutoCloseable {
 
     private static final String TIME_LIMIT = "busy-reply-threshold";
+    private static final long LIBRARY_LIMIT_MILLIS = 500;
+
+    /** A script leaves the event loop after this time and so many looks at the clock. So a short script stays, also on a slow machine. */
+    private static final long LONG_MILLIS = 50;
+
+    private static final int LONG_LOOK_COUNT = 5;
 
     private final Settings settings;
-    private final LongSupplier millis;
+    private final Host host;
+    private final Clock clock;
     private final RedisLibrary library;
+    private final CallRecord calls = new CallRecord();
     private final LuaState lua;
+
+    /** The time of the machine. Cluster time stands still while a script keeps the event loop busy. */
     private long startMillis;
+
+    private long limitMillis;
+    private long lookCount;
+    private boolean mayMove;
     private boolean isRunning;
-    private boolean isLate;
+    private boolean isStopped;
     private boolean isClosed;
 
     /** @throws LinkageError if the class path lacks the interpreter */
-    ScriptRunner(Settings settings, CommandTable commands, ScriptServer server, LongSupplier millis) {
+    ScriptRunner(Settings settings, CommandTable commands, ScriptServer server, Host host) {
+        this.host = host;
         this.settings = settings;
-        this.millis = millis;
+        this.clock = host.clock();
         this.library = new RedisLibrary(commands, server);
         LuaTable libraries = new LuaTable();
         libraries.set("bit", BitLibrary.table());
         libraries.set("cjson", JsonLibrary.table());
         libraries.set("cmsgpack", MessagePackLibrary.table());
-        libraries.set("math", RandomLibrary.table());
-        libraries.set("redis", library.table());
+        libraries.set("math", calls.around(RandomLibrary.table()));
+        libraries.set("redis", calls.around(library.table()));
         libraries.set("struct", StructLibrary.table());
-        this.lua = new LuaState(libraries, call -> new Object[] {isLate()});
+        this.lua = new LuaState(libraries, call -> new Object[] {mustStop()});
+    }
+
+    private boolean mustStop() {
+        boolean isLong = mayMove && ++lookCount >= LONG_LOOK_COUNT && clock.wallMillis() - startMillis > LONG_MILLIS;
+        isStopped |= isRunning && (isLong || isLate() || host.isAbandoned());
+        return isRunning && isStopped;
     }
 
     private boolean isLate() {
-        long limit = settings.number(TIME_LIMIT);
-        isLate |= isRunning && limit > 0 && millis.getAsLong() - startMillis > limit;
-        return isRunning && isLate;
+        return limitMillis > 0 && clock.wallMillis() - startMillis > limitMillis;
     }
 
     LuaState lua() {
         return lua;
     }
 
-    /** {@return the reply of a script, which can be an error} */
-    Reply run(Script script, ClientState client, List<Bytes> keys, List<Bytes> arguments, boolean isReadOnly) {
-        startMillis = millis.getAsLong();
-        isLate = false;
+    /** As {@link LuaState#runLibrary}, with Redis's limit for the time. */
+    Map<Integer, LuaTable> runLibrary(int program) {
+        begin(LIBRARY_LIMIT_MILLIS, false);
+        return whileRunning(() -> lua.runLibrary(program));
+    }
+
+    /** {@return the reply of a script, which can be an error} A long script goes on beside the event loop, unless it belongs to a transaction. */
+    Reply run(Script script, Call call, List<Bytes> keys, boolean isReadOnly) {
+        begin(settings.number(TIME_LIMIT), call.client().transaction().isEmpty());
+        library.begin(script, call.client(), keys, isReadOnly);
+        Supplier<Reply> attempt = () -> reply(
+                script,
+                whileRunning(() ->
+                        lua.run(script, LuaValues.table(keys), LuaValues.table(call.argumentsFrom(3 + keys.size())))));
+        Reply reply = attempt.get();
+        if (isStopped && mayMove && !isLate()) {
+            mayMove = false;
+            calls.repeat();
+            call.goOnAside(attempt);
+            return Reply.NULL;
+        }
+        return reply;
+    }
+
+    private void begin(long mostMillis, boolean isMovable) {
+        startMillis = clock.wallMillis();
+        limitMillis = mostMillis;
+        lookCount = 0;
+        mayMove = isMovable;
+        calls.begin(isMovable);
+    }
+
+    private <T> T whileRunning(Supplier<T> work) {
+        isStopped = false;
         isRunning = true;
-        library.begin(script, client, keys, isReadOnly);
-        Object[] results;
         try {
-            results = lua.run(script.program(), LuaValues.table(keys), LuaValues.table(arguments));
+            return work.get();
         } finally {
             isRunning = false;
             if (isClosed) {
                 lua.close();
             }
         }
-        if (isLate) {
-            throw new CommandException("ERR The script has run for longer than " + TIME_LIMIT + " ("
-                    + settings.number(TIME_LIMIT)
+    }
+
+    private Reply reply(Script script, Object[] results) {
+        if (isStopped) {
+            return Reply.error("ERR The script has run for longer than " + TIME_LIMIT + " (" + limitMillis
                     + " ms), so the server has ended it. What it has written stays.");
+        }
+        if (calls.hasDiverged()) {
+            return Reply.error(
+                    "ERR This server begins a long script again, and the script has then made other calls. What it has written stays.");
         }
         if (Boolean.TRUE.equals(results[0])) {
             return LuaValues.reply(results[1], library.version());
         }
         LuaTable failure = (LuaTable) results[1];
-        return Reply.error(LuaValues.error(failure.get("value")) + " script: " + script.digest() + ", on "
+        return Reply.error(LuaValues.error(failure.get("value")) + " script: " + script.name() + ", on "
                 + ((Bytes) failure.get("source")).text() + ":" + ((Double) failure.get("line")).longValue() + ".");
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.command.script;
 
 import io.embeddedcluster.redis.internal.command.ClientState;
+import io.embeddedcluster.redis.internal.command.acl.Users;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -15,6 +16,15 @@ public interface ScriptServer {
      * @throws CommandException if not, for example because it is a replica
      */
     void requireWritable();
+
+    /** Throws a {@link CommandException} if the memory was full when the script began. */
+    void requireMemory();
+
+    /** {@return whether the server is a replica that has lost its master, and must not serve old data} */
+    boolean refusesStaleData();
+
+    /** {@return the users of the server} */
+    Users users();
 
     /**
      * Checks whether this node of a cluster serves the keys of a command.

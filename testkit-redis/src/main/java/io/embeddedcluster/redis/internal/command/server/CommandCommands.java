@@ -3,20 +3,24 @@ package io.embeddedcluster.redis.internal.command.server;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.command.acl.Categories;
+import io.embeddedcluster.redis.internal.data.Glob;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * {@code COMMAND}, which tells clients where the keys of each command are.
  *
- * <p>Not modelled: categories of access, tips, key specifications, and {@code COMMAND DOCS}.
+ * <p>Not modelled: tips, key specifications, and {@code COMMAND DOCS}.
  */
 public final class CommandCommands {
 
@@ -96,7 +100,9 @@ public final class CommandCommands {
                 Reply.of(spec.firstKey()),
                 Reply.of(spec.lastKey()),
                 Reply.of(spec.keyStep()),
-                Reply.set(List.of()),
+                Reply.set(Categories.of(spec).stream()
+                        .map(category -> new Reply.Status("@" + category))
+                        .toList()),
                 Reply.array(),
                 Reply.array(),
                 Reply.of(subcommands.stream()
@@ -113,17 +119,31 @@ public final class CommandCommands {
         if (takesKeys && !entry.spec().accepts(request.size())) {
             throw new CommandException("ERR Invalid number of arguments specified for command");
         }
-        if (keys.isEmpty()) {
+        if (keys.isEmpty() && !entry.spec().flags().contains("no_mandatory_keys")) {
             throw new CommandException("ERR The command has no key arguments");
         }
         return Reply.of(keys.stream().map(Reply::of).toList());
     }
 
     private Reply list(Call call) {
-        if (call.count() > 2) {
+        Predicate<CommandSpec> isWanted = call.count() == 2 ? any -> true : filter(call);
+        return Reply.texts(table.all().stream()
+                .map(CommandTable.Entry::spec)
+                .filter(isWanted)
+                .map(CommandSpec::name)
+                .toList());
+    }
+
+    private static Predicate<CommandSpec> filter(Call call) {
+        if (call.count() != 5 || !call.isWord(2, "filterby")) {
             throw CommandException.syntax();
         }
-        return Reply.of(
-                table.all().stream().map(entry -> Reply.of(entry.spec().name())).toList());
+        String value = call.argument(4).text().toLowerCase(Locale.ROOT);
+        return switch (call.argument(3).text().toLowerCase(Locale.ROOT)) {
+            case "module" -> any -> false;
+            case "aclcat" -> command -> Categories.of(command).contains(value);
+            case "pattern" -> command -> new Glob(Bytes.of(value)).matches(Bytes.of(command.name()));
+            default -> throw CommandException.syntax();
+        };
     }
 }

@@ -5,6 +5,7 @@ import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Parameter;
 import io.embeddedcluster.redis.internal.command.Settings;
+import io.embeddedcluster.redis.internal.command.insight.Statistics;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -20,8 +21,13 @@ public final class ConfigCommands {
 
     private final Settings settings;
 
-    /** @param settings of the server */
-    public ConfigCommands(Settings settings) {
+    private final Statistics statistics;
+    private final Runnable rewrite;
+
+    /** @param rewrite writes the config file, or throws a {@link CommandException} */
+    public ConfigCommands(Settings settings, Statistics statistics, Runnable rewrite) {
+        this.statistics = statistics;
+        this.rewrite = rewrite;
         this.settings = settings;
     }
 
@@ -30,9 +36,13 @@ public final class ConfigCommands {
         String[] flags = {"admin", "noscript", "loading", "stale"};
         table.add(CommandSpec.keyless("config|get", -3, flags), this::get);
         table.add(CommandSpec.keyless("config|set", -4, flags), this::set);
-        table.add(CommandSpec.keyless("config|resetstat", 2, flags), call -> Reply.OK);
+        table.add(CommandSpec.keyless("config|resetstat", 2, flags), call -> {
+            statistics.reset();
+            return Reply.OK;
+        });
         table.add(CommandSpec.keyless("config|rewrite", 2, flags), call -> {
-            throw new CommandException("ERR The server is running without a config file");
+            rewrite.run();
+            return Reply.OK;
         });
     }
 

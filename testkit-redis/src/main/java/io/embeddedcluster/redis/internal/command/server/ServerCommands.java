@@ -15,13 +15,16 @@ import java.util.stream.Collectors;
 public final class ServerCommands {
 
     /** The version that the server claims to be. */
-    public static final String VERSION = "7.2.5";
+    public static final String VERSION = "7.4.0";
 
     private final List<Keyspace> databases;
     private final Information information;
 
-    /** Makes the commands. */
-    public ServerCommands(List<Keyspace> databases, Information information) {
+    private final Runnable whenFlushed;
+
+    /** @param whenFlushed runs when {@code FLUSHALL} has deleted all keys */
+    public ServerCommands(List<Keyspace> databases, Information information, Runnable whenFlushed) {
+        this.whenFlushed = whenFlushed;
         this.databases = databases;
         this.information = information;
     }
@@ -48,6 +51,7 @@ public final class ServerCommands {
     private Reply flushAll(Call call) {
         requireMode(call);
         databases.forEach(Keyspace::clear);
+        whenFlushed.run();
         return Reply.OK;
     }
 

@@ -6,6 +6,7 @@ import io.embeddedcluster.redis.internal.command.ClientState.Replies;
 import io.embeddedcluster.redis.internal.command.Clients;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.command.acl.Users;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
@@ -23,6 +24,7 @@ public final class ClientCommands {
 
     private final Clients clients;
     private final ClientList list;
+    private final Users users;
     private final BiPredicate<ClientState, Optional<Reply>> unblock;
 
     /**
@@ -31,7 +33,9 @@ public final class ClientCommands {
      * @param clients of the server
      * @param unblock ends the wait of a client with this reply, or as at a timeout. Returns whether the client was waiting
      */
-    public ClientCommands(Clients clients, ClientList list, BiPredicate<ClientState, Optional<Reply>> unblock) {
+    public ClientCommands(
+            Clients clients, ClientList list, Users users, BiPredicate<ClientState, Optional<Reply>> unblock) {
+        this.users = users;
         this.clients = clients;
         this.list = list;
         this.unblock = unblock;
@@ -162,19 +166,11 @@ public final class ClientCommands {
 
     private Reply kill(Call call) {
         KillFilter filter = new KillFilter(call);
-        List<ClientState> killed =
-                clients.all().stream().filter(filter::matches).toList();
-        for (ClientState client : killed) {
-            if (client.equals(call.client())) {
-                client.end();
-            } else {
-                client.connection().ifPresent(ClientState.Connection::close);
-            }
-        }
+        int count = clients.close(filter::matches, call.client());
         if (call.count() > 3) {
-            return Reply.of(killed.size());
+            return Reply.of(count);
         }
-        if (killed.isEmpty()) {
+        if (count == 0) {
             throw new CommandException("ERR No such client");
         }
         return Reply.OK;
@@ -187,7 +183,9 @@ public final class ClientCommands {
         private String address = "";
         private String localAddress = "";
         private String type = "";
+        private String user = "";
         private long id;
+        private long leastAgeSeconds;
         private boolean isCallerSafe = true;
 
         KillFilter(Call call) {
@@ -216,8 +214,10 @@ public final class ClientCommands {
                 case "type" -> type = ClientCommands.type(value);
                 case "addr" -> address = value.text();
                 case "laddr" -> localAddress = value.text();
+                case "maxage" -> leastAgeSeconds = call.wholeFrom(1, index, "ERR maxage should be greater than 0");
                 case "user" -> {
-                    if (!value.equals(Bytes.of("default"))) {
+                    user = value.text();
+                    if (users.find(user).isEmpty()) {
                         throw new CommandException("ERR No such user '" + value + "'");
                     }
                 }
@@ -235,6 +235,9 @@ public final class ClientCommands {
             return (address.isEmpty() || address.equals(client.address()))
                     && (localAddress.isEmpty() || localAddress.equals(ClientList.localAddress(client)))
                     && (type.isEmpty() || type.equals(list.type(client)))
+                    && (user.isEmpty() || user.equals(client.user()))
+                    && (leastAgeSeconds == 0
+                            || (call.nowMillis() - client.connectedMillis()) / 1_000 >= leastAgeSeconds)
                     && (id == 0 || id == client.id())
                     && !(isCallerSafe && client.equals(call.client()));
         }

@@ -6,7 +6,7 @@ import io.embeddedcluster.redis.internal.command.Tracking;
 import io.embeddedcluster.redis.internal.command.TrackingMode;
 import java.util.function.Predicate;
 
-/** Describes clients as {@code CLIENT LIST} does, each in one line. */
+/** Describes clients as {@code CLIENT LIST} does, each in one line. The fields for the inner buffers of Redis are 0. */
 public final class ClientList {
 
     private final Subscriptions subscriptions;
@@ -26,14 +26,18 @@ public final class ClientList {
     }
 
     String type(ClientState client) {
-        return subscriptions.has(client) ? "pubsub" : "normal";
+        return client.isReplica() ? "replica" : subscriptions.has(client) ? "pubsub" : "normal";
     }
 
-    String line(ClientState client, long nowMillis) {
+    /** {@return the line of a client, with its line break} */
+    public String line(ClientState client, long nowMillis) {
+        long input = client.connection().map(ClientState.Connection::inputBytes).orElse(0L);
+        long output =
+                client.connection().map(ClientState.Connection::outputBytes).orElse(0L);
         return "id=" + client.id()
                 + " addr=" + client.address()
                 + " laddr=" + localAddress(client)
-                + " name=" + client.name()
+                + " fd=" + client.id() + " name=" + client.name()
                 + " age=" + (nowMillis - client.connectedMillis()) / 1000
                 + " idle=" + (nowMillis - client.lastCommandMillis()) / 1000
                 + " flags=" + flags(client)
@@ -43,8 +47,10 @@ public final class ClientList {
                 + " ssub=" + subscriptions.count(Subscriptions.Kind.SHARDED, client)
                 + " multi="
                 + client.transaction().map(open -> open.requests().size()).orElse(-1)
-                + " cmd=" + client.lastCommand()
-                + " user=default redir="
+                + " qbuf=" + input + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=" + output
+                + " tot-mem=" + (input + output)
+                + " events=" + (output > 0 ? "rw" : "r") + " cmd=" + client.lastCommand() + " user=" + client.user()
+                + " redir="
                 + tracking.mode(client).map(TrackingMode::target).orElse(-1L)
                 + " resp=" + client.protocolVersion()
                 + " lib-name=" + client.libraryName()
@@ -53,7 +59,8 @@ public final class ClientList {
     }
 
     private String flags(ClientState client) {
-        String flags = (subscriptions.has(client) ? "P" : "")
+        String flags = (client.isReplica() ? "S" : "")
+                + (subscriptions.has(client) ? "P" : "")
                 + (client.transaction().isPresent() ? "x" : "")
                 + (isBlocked.test(client) ? "b" : "")
                 + (tracking.mode(client).isPresent() ? "t" : "")

@@ -1,11 +1,11 @@
 package io.embeddedcluster.redis.internal.command.session;
 
-import io.embeddedcluster.redis.internal.command.Authentication;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
+import io.embeddedcluster.redis.internal.command.acl.Users;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -18,7 +18,7 @@ public final class ConnectionCommands {
     static final String[] ALWAYS = {"noscript", "loading", "stale", "fast", "no_auth", "allow_busy"};
 
     private final int databases;
-    private final Authentication authentication;
+    private final Users users;
     private final Subscriptions subscriptions;
     private final Consumer<ClientState> forget;
 
@@ -28,10 +28,9 @@ public final class ConnectionCommands {
      * @param databases how many databases a client can select
      * @param forget ends the transaction and the subscriptions of a client
      */
-    public ConnectionCommands(
-            int databases, Authentication authentication, Subscriptions subscriptions, Consumer<ClientState> forget) {
+    public ConnectionCommands(int databases, Users users, Subscriptions subscriptions, Consumer<ClientState> forget) {
         this.databases = databases;
-        this.authentication = authentication;
+        this.users = users;
         this.subscriptions = subscriptions;
         this.forget = forget;
     }
@@ -48,8 +47,8 @@ public final class ConnectionCommands {
 
     private Reply authenticate(Call call) {
         switch (call.count()) {
-            case 2 -> authentication.check(call.client(), call.argument(1));
-            case 3 -> authentication.check(call.client(), call.argument(1), call.argument(2));
+            case 2 -> users.logIn(call.client(), call.argument(1));
+            case 3 -> users.logIn(call.client(), call.argument(1), call.argument(2));
             default -> throw CommandException.syntax();
         }
         return Reply.OK;
@@ -95,7 +94,7 @@ public final class ConnectionCommands {
     private Reply reset(Call call) {
         forget.accept(call.client());
         call.client().reset();
-        authentication.begin(call.client());
+        users.begin(call.client());
         return new Reply.Status("RESET");
     }
 

@@ -1,10 +1,10 @@
 package io.embeddedcluster.redis.internal.command.session;
 
-import io.embeddedcluster.redis.internal.command.Authentication;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.command.acl.Users;
 import io.embeddedcluster.redis.internal.command.server.ServerCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 /** {@code HELLO}, with which a client selects the version of the protocol and learns with which server it talks. */
 public final class HelloCommand {
 
-    private final Authentication authentication;
-    private final boolean isCluster;
+    private final Users users;
+    private final String mode;
     private final BooleanSupplier isReplica;
 
     /**
      * Makes the command.
      *
-     * @param isCluster whether the server is a node of a cluster
+     * @param mode {@code standalone}, {@code cluster} or {@code sentinel}
      * @param isReplica returns whether the server follows a master now
      */
-    public HelloCommand(Authentication authentication, boolean isCluster, BooleanSupplier isReplica) {
-        this.authentication = authentication;
-        this.isCluster = isCluster;
+    public HelloCommand(Users users, String mode, BooleanSupplier isReplica) {
+        this.users = users;
+        this.mode = mode;
         this.isReplica = isReplica;
     }
 
@@ -56,9 +56,9 @@ public final class HelloCommand {
             }
         }
         if (user > 0) {
-            authentication.check(client, call.argument(user), call.argument(user + 1));
+            users.logIn(client, call.argument(user), call.argument(user + 1));
         }
-        if (authentication.isMissing(client)) {
+        if (users.needLoginOf(client)) {
             throw new CommandException(
                     "NOAUTH HELLO must be called with the client already authenticated, otherwise the"
                             + " HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and select the"
@@ -86,8 +86,10 @@ public final class HelloCommand {
         add(facts, "version", Reply.of(ServerCommands.VERSION));
         add(facts, "proto", Reply.of(version));
         add(facts, "id", Reply.of(client.id()));
-        add(facts, "mode", Reply.of(isCluster ? "cluster" : "standalone"));
-        add(facts, "role", Reply.of(isReplica.getAsBoolean() ? "replica" : "master"));
+        add(facts, "mode", Reply.of(mode));
+        if (!mode.equals("sentinel")) {
+            add(facts, "role", Reply.of(isReplica.getAsBoolean() ? "replica" : "master"));
+        }
         add(facts, "modules", Reply.array());
         return Reply.map(facts);
     }

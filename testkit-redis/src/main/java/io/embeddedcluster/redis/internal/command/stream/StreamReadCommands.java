@@ -52,6 +52,13 @@ final class StreamReadCommands {
     private static StreamId position(Optional<StreamValue> stream, Bytes argument) {
         return switch (argument.text()) {
             case "$" -> stream.map(StreamValue::lastId).orElse(StreamId.MIN);
+            // The client reads the last entry, so it begins after the entry before the last.
+            case "+" ->
+                stream.flatMap(all -> all.reverseRange(StreamId.MIN, StreamId.MAX).stream()
+                                .skip(1)
+                                .findFirst())
+                        .map(StreamEntry::id)
+                        .orElse(StreamId.MIN);
             case ">" ->
                 throw new CommandException("ERR The > ID can be specified only when calling XREADGROUP using "
                         + "the GROUP <group> <consumer> option.");

@@ -9,8 +9,8 @@ import java.util.Optional;
 /** Reads the options of {@code XADD} and {@code XTRIM} that remove old entries. */
 final class StreamTrimOptions {
 
-    /** How many entries {@code ~} removes at most if there is no {@code LIMIT}. */
-    private static final long DEFAULT_LIMIT = 10_000;
+    /** Without a {@code LIMIT}, {@code ~} removes the entries of so many blocks at most. */
+    private static final long DEFAULT_BLOCKS = 100;
 
     private static final long NO_LIMIT = -1;
 
@@ -77,7 +77,11 @@ final class StreamTrimOptions {
         if (limit != NO_LIMIT && !isApproximate) {
             throw new CommandException("ERR syntax error, LIMIT cannot be used without the special ~ option");
         }
-        long most = limit != NO_LIMIT ? limit : isApproximate ? DEFAULT_LIMIT : 0;
+        long most = limit != NO_LIMIT
+                ? limit
+                : isApproximate
+                        ? DEFAULT_BLOCKS * call.keys().packing().streamBlock().count()
+                        : 0;
         return isGiven ? Optional.of(new StreamTrim(maxLength, minId, isApproximate, most)) : Optional.empty();
     }
 }

@@ -8,7 +8,6 @@ import io.embeddedcluster.redis.internal.data.StringValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
-import java.util.List;
 import java.util.Optional;
 
 /** The commands that estimate how many different elements there are. */
@@ -40,7 +39,7 @@ public final class HyperLogLogCommands {
     private static Reply count(Call call) {
         Bytes key = call.argument(1);
         if (call.count() > 2) {
-            return Reply.of(union(call, call.argumentsFrom(1)).count());
+            return Reply.of(union(call, HyperLogLog.withoutRuns()).count());
         }
         Optional<HyperLogLog> present = find(call, key);
         if (present.isEmpty()) {
@@ -55,7 +54,7 @@ public final class HyperLogLogCommands {
     }
 
     private static Reply merge(Call call) {
-        HyperLogLog sources = union(call, call.argumentsFrom(1));
+        HyperLogLog sources = union(call, new HyperLogLog());
         HyperLogLog merged = find(call, call.argument(1)).orElseGet(HyperLogLog::new);
         merged.addAll(sources);
         merged.forgetEstimate();
@@ -63,9 +62,8 @@ public final class HyperLogLogCommands {
         return Reply.OK;
     }
 
-    private static HyperLogLog union(Call call, List<Bytes> keys) {
-        HyperLogLog all = new HyperLogLog();
-        for (Bytes key : keys) {
+    private static HyperLogLog union(Call call, HyperLogLog all) {
+        for (Bytes key : call.argumentsFrom(1)) {
             find(call, key).ifPresent(all::addAll);
         }
         return all;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.data.stream;
 
+import io.embeddedcluster.redis.internal.data.Packing;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.util.ArrayList;
@@ -11,11 +12,6 @@ import java.util.OptionalLong;
  * removes only whole ones. So this class counts the bytes that a real server would need. It does not contain the entries.
  */
 final class StreamBlock {
-
-    /** The defaults of {@code stream-node-max-entries} and {@code stream-node-max-bytes}. */
-    private static final int MOST_ENTRIES = 100;
-
-    private static final int MOST_BYTES = 4096;
 
     private static final int EMPTY_BYTES = 7;
 
@@ -49,9 +45,14 @@ final class StreamBlock {
     }
 
     /** {@return whether an entry with these fields can be added} */
-    boolean hasPlaceFor(List<Bytes> fields) {
+    boolean hasPlaceFor(List<Bytes> fields, Packing.Limit limit) {
         long added = fields.stream().mapToLong(Bytes::length).sum();
-        return bytes + added < MOST_BYTES && entries + deleted < MOST_ENTRIES;
+        return (limit.bytes() == 0 || bytes + added < limit.bytes())
+                && (limit.count() == 0 || entries + deleted < limit.count());
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     void add(StreamEntry entry) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.data.stream;
 
+import io.embeddedcluster.redis.internal.data.Packing;
 import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.Collection;
@@ -16,6 +17,7 @@ public final class StreamValue implements Value {
     private final NavigableMap<StreamId, StreamEntry> entries = new TreeMap<>();
     private final NavigableMap<StreamId, StreamBlock> blocks = new TreeMap<>();
     private final NavigableMap<Bytes, ConsumerGroup> groups = new TreeMap<>();
+    private Packing limits = Packing.USUAL;
     private StreamId lastId = StreamId.MIN;
     private StreamId highestDeletedId = StreamId.MIN;
     private long addedCount;
@@ -29,6 +31,20 @@ public final class StreamValue implements Value {
     @Override
     public boolean isEmpty() {
         return false;
+    }
+
+    @Override
+    public void pack(Packing ofServer) {
+        limits = ofServer;
+    }
+
+    /** The first block stands for all full blocks. */
+    @Override
+    public long memoryBytes() {
+        return blocks.isEmpty()
+                ? 0
+                : blocks.firstEntry().getValue().bytes() * (blocks.size() - 1)
+                        + blocks.lastEntry().getValue().bytes();
     }
 
     @Override
@@ -90,7 +106,7 @@ public final class StreamValue implements Value {
 
     /** Adds an entry. Its id must be greater than {@link #lastId}. */
     public void add(StreamEntry entry) {
-        if (blocks.isEmpty() || !blocks.lastEntry().getValue().hasPlaceFor(entry.fields())) {
+        if (blocks.isEmpty() || !blocks.lastEntry().getValue().hasPlaceFor(entry.fields(), limits.streamBlock())) {
             blocks.put(entry.id(), new StreamBlock(entry));
         } else {
             blocks.lastEntry().getValue().add(entry);

@@ -114,6 +114,74 @@ local function loadPieces(...)
     return loadText(text, name or "=(load)")
 end
 
+local function refuse(reason)
+    error({ err = "ERR " .. reason })
+end
+
+local TYPES_OF_REGISTRATION = { function_name = "string", description = "string", callback = "function", flags = "table" }
+
+-- Reads the arguments of redis.register_function: a name and a function, or one table.
+local function registration(...)
+    local count, first, second = select("#", ...), ...
+    if count == 2 then
+        if type(first) ~= "string" and type(first) ~= "number" then
+            refuse("first argument to redis.register_function must be a string")
+        elseif type(second) ~= "function" then
+            refuse("second argument to redis.register_function must be a function")
+        end
+        return { function_name = tostring(first), callback = second }
+    elseif count ~= 1 then
+        refuse("wrong number of arguments to redis.register_function")
+    elseif type(first) ~= "table" then
+        refuse("calling redis.register_function with a single argument is only applicable to Lua table (representing named arguments).")
+    end
+    local given = {}
+    for name, value in pairs(first) do
+        local expected = TYPES_OF_REGISTRATION[name] or refuse("unknown argument given to redis.register_function")
+        if type(value) ~= expected and name == "flags" then
+            refuse("flags argument to redis.register_function must be a table representing function flags")
+        elseif type(value) ~= expected then
+            refuse(name .. " argument given to redis.register_function must be a " .. expected)
+        end
+        given[name] = value
+    end
+    if not (given.function_name and given.callback) then
+        refuse("redis.register_function must get a " .. (given.function_name and "callback" or "function name") .. " argument")
+    end
+    return given
+end
+
+local function unknownGlobal(_, name)
+    if name ~= "__jthrowable__" then
+        error("Script attempted to access nonexistent global variable '" .. tostring(name) .. "'", 2)
+    end
+end
+
+-- Runs the code of a library, and returns its functions, or nil and the error. Meanwhile the only global variable is a part of the table redis.
+local function register(program, globals)
+    local functions, hidden, redis = {}, {}, {}
+    for name, value in pairs(content[globals.redis]) do
+        redis[name] = (name == "log" or find(name, "^LOG_") or find(name, "^REDIS_")) and value or nil
+    end
+    function redis.register_function(...)
+        if not hidden then
+            refuse("redis.register_function can only be called on FUNCTION LOAD command")
+        end
+        functions[#functions + 1] = registration(...)
+    end
+    for name, value in pairs(globals) do
+        hidden[name], globals[name] = value, nil
+    end
+    globals.redis = protect(setmetatable(redis, { __index = unknownGlobal }))
+    local isDone, failure = pcall(program)
+    content[globals.redis] = nil
+    for name, value in pairs(hidden) do
+        globals[name] = value
+    end
+    hidden = nil
+    return isDone and functions or nil, failure
+end
+
 local function prepare(libraries, isLate, enclose)
     local globals = {}
     for _, name in ipairs(NAMES) do
@@ -139,14 +207,7 @@ local function prepare(libraries, isLate, enclose)
         globals[name] = protect(library)
     end
     getmetatable("").__metatable = protect({ __index = globals.string })
-    setmetatable(globals, {
-        __index = function(_, name)
-            if name ~= "__jthrowable__" then
-                error("Script attempted to access nonexistent global variable '" .. tostring(name) .. "'", 2)
-            end
-        end,
-        __metatable = protect({}),
-    })
+    setmetatable(globals, { __index = unknownGlobal, __metatable = protect({}) })
     globals._G = protect(globals)
 
     local function check()
@@ -157,18 +218,38 @@ local function prepare(libraries, isLate, enclose)
         end
     end
 
-    local function compile(program)
-        return loadText(program, "@user_script")
+    local function compile(program, source)
+        sethook()
+        return loadText(program, source)
     end
 
-    local function run(program, keys, arguments)
-        globals.KEYS, globals.ARGV = keys, arguments
+    local function runLibrary(program)
+        return register(function()
+            -- A library cannot catch an error, so one error ends it.
+            sethook(function()
+                if isLate() then
+                    sethook()
+                    refuse("FUNCTION LOAD timeout")
+                end
+            end, "", INSTRUCTIONS_BETWEEN_CHECKS)
+            program()
+            sethook()
+        end, globals)
+    end
+
+    local function run(program, keys, arguments, isFunction)
         sethook(check, "", INSTRUCTIONS_BETWEEN_CHECKS)
+        if isFunction then
+            return xpcall(function()
+                return (program(keys, arguments))
+            end, describe)
+        end
+        globals.KEYS, globals.ARGV = keys, arguments
         return xpcall(program, describe)
     end
 
     setfenv(0, globals._G)
-    return compile, run, getinfo
+    return compile, runLibrary, run, getinfo
 end
 
 return prepare, function(text)

@@ -1,18 +1,17 @@
-package io.embeddedcluster.redis.internal.real;
+package io.embeddedcluster.redis.internal.wire;
 
 import io.embeddedcluster.internal.engine.process.Frames;
 import io.embeddedcluster.internal.host.HeapShare;
-import io.embeddedcluster.redis.internal.wire.Bytes;
-import io.embeddedcluster.redis.internal.wire.Reply;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Cuts the bytes of a Redis server into replies, in RESP2 or RESP3. Threading: one thread. */
-final class ReplyFrames implements Frames {
+public final class ReplyFrames implements Frames {
 
     private static final long MOST_BYTES = HeapShare.limit(1 << 30);
 
@@ -23,6 +22,18 @@ final class ReplyFrames implements Frames {
     private int readBytes;
 
     private long missingCount = 1;
+
+    private final UnaryOperator<ByteBuffer> translation;
+
+    /** Leaves the replies as they are. */
+    public ReplyFrames() {
+        this(UnaryOperator.identity());
+    }
+
+    /** @param translation changes each reply */
+    public ReplyFrames(UnaryOperator<ByteBuffer> translation) {
+        this.translation = translation;
+    }
 
     @Override
     public void add(ByteBuffer more) {
@@ -46,7 +57,7 @@ final class ReplyFrames implements Frames {
         bytes.position(bytes.position() + readBytes);
         readBytes = 0;
         missingCount = 1;
-        return Optional.of(frame);
+        return Optional.of(translation.apply(frame));
     }
 
     /** {@return whether the next value, or the header of the next collection, has arrived} */
@@ -78,7 +89,7 @@ final class ReplyFrames implements Frames {
     }
 
     /** {@return the texts of the elements of a short array or push, as far as they are simple; an empty text stands for each other element} */
-    static List<String> words(ByteBuffer frame) {
+    public static List<String> words(ByteBuffer frame) {
         int at = lineEnd(frame, frame.position());
         byte type = frame.get(frame.position());
         int count = type == '*' || type == '>' ? Integer.parseInt(text(frame, frame.position() + 1, at - 2)) : 0;
@@ -94,7 +105,7 @@ final class ReplyFrames implements Frames {
     }
 
     /** Reads one whole reply in RESP2, and moves the position of the buffer behind it. */
-    static Reply parse(ByteBuffer frame) {
+    public static Reply parse(ByteBuffer frame) {
         byte type = frame.get();
         int lineEnd = lineEnd(frame, frame.position());
         String line = text(frame, frame.position(), lineEnd - 2);

@@ -1,0 +1,5 @@
+/** What tools read of a server: statistics, the slow log and {@code MONITOR}. Threading: the event loop of the node. */
+@NullMarked
+package io.embeddedcluster.redis.internal.command.insight;
+
+import org.jspecify.annotations.NullMarked;

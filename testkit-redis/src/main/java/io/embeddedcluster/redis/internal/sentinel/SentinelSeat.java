@@ -1,0 +1,29 @@
+package io.embeddedcluster.redis.internal.sentinel;
+
+import java.util.List;
+
+/**
+ * What a sentinel knows at its first start. It knows all nodes, as a real sentinel does after some seconds. All nodes have the same host.
+ *
+ * @param serverPorts the first master, and then its replicas
+ * @param sentinelPorts all sentinels, this sentinel too
+ * @param login the arguments of {@code AUTH} for the servers; none if they need no login
+ */
+public record SentinelSeat(
+        SentinelSpec spec,
+        List<Integer> serverPorts,
+        List<Integer> sentinelPorts,
+        List<String> login,
+        SentinelRules rules) {
+
+    /** The beginning of the name of each sentinel. */
+    public static final String KIND = "sentinel";
+
+    static final String HOST = "127.0.0.1";
+
+    /** {@return the id of the sentinel with this port} A sentinel names its connections after the first eight digits, so they tell its port. */
+    public static String id(int port) {
+        String digits = Integer.toString(port);
+        return ("0".repeat(8 - digits.length()) + digits).repeat(5);
+    }
+}

@@ -1,0 +1,96 @@
+package io.embeddedcluster.redis.internal.sentinel;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The sentinels that a test asks for. Redis has fixed periods for their work. Here, the periods shrink with {@code down-after-milliseconds}, and are the
+ * periods of Redis at its default of 30 s.
+ *
+ * @param count 0 if the servers have no sentinels
+ * @param quorum how many sentinels must miss the master
+ * @param password for the clients of the sentinels
+ */
+public record SentinelSpec(
+        int count,
+        String masterName,
+        int quorum,
+        int downAfterMillis,
+        int failoverTimeoutMillis,
+        int parallelSyncCount,
+        Optional<String> password) {
+
+    private static final List<String> CONFIGS = List.of(
+            "down-after-milliseconds", "failover-timeout", "master-name", "parallel-syncs", "quorum", "requirepass");
+
+    /**
+     * Reads the configs of the sentinels.
+     *
+     * @throws IllegalArgumentException if a config is unknown or has a wrong value
+     */
+    public static SentinelSpec of(int count, Map<String, String> config) {
+        for (String name : config.keySet()) {
+            if (count == 0 || !CONFIGS.contains(name)) {
+                throw new IllegalArgumentException("sentinelConfig: " + name
+                        + (count == 0
+                                ? " without sentinels (expected: at least 1 sentinel)"
+                                : " (expected: one of " + CONFIGS + ")"));
+            }
+        }
+        if (config.containsKey("master-name") && !config.get("master-name").matches("[\\w.-]+")) {
+            throw new IllegalArgumentException("master-name: " + config.get("master-name")
+                    + " (expected: letters, digits, dots, hyphens and underscores)");
+        }
+        int quorum = number(config, "quorum", count / 2 + 1);
+        if (count > 0 && quorum > count) {
+            throw new IllegalArgumentException("quorum: " + quorum + " (expected: at most " + count
+                    + ", the number of sentinels, or no failover can ever begin)");
+        }
+        return new SentinelSpec(
+                count,
+                config.getOrDefault("master-name", "mymaster"),
+                quorum,
+                number(config, "down-after-milliseconds", 1_000),
+                number(config, "failover-timeout", 2_000),
+                number(config, "parallel-syncs", 1),
+                Optional.ofNullable(config.get("requirepass")).filter(given -> !given.isEmpty()));
+    }
+
+    private static int number(Map<String, String> config, String name, int usual) {
+        String value = config.get(name);
+        if (value != null && !value.matches("[1-9]\\d{0,8}")) {
+            throw new IllegalArgumentException(name + ": " + value + " (expected: a positive whole number)");
+        }
+        return value == null ? usual : Integer.parseInt(value);
+    }
+
+    /** {@return the time between two pings, and between two questions to another sentinel} */
+    public long pingMillis() {
+        return period(1_000, downAfterMillis / 2);
+    }
+
+    /** {@return the time between two announcements of a sentinel's configuration} */
+    public long helloMillis() {
+        return period(2_000, downAfterMillis / 4);
+    }
+
+    /** {@return the time between two {@code INFO} to a server} */
+    public long infoMillis() {
+        return period(10_000, downAfterMillis);
+    }
+
+    /** {@return for how long a sentinel does nothing after it has stood still} */
+    public long tiltMillis() {
+        return period(30_000, downAfterMillis);
+    }
+
+    /** {@return the age from which a sentinel replaces a silent connection} */
+    public long reconnectMillis() {
+        return period(15_000, downAfterMillis * 2);
+    }
+
+    private static long period(int ofRedis, int scaled) {
+        return Math.max(Sentinel.TICK_MILLIS, Math.min(ofRedis, scaled));
+    }
+}
