@@ -19,11 +19,6 @@ enum RedisSpringSystem implements SpringSystem<RedisCluster> {
     private static <T> void registerConnection(
             ConfigurableApplicationContext context, Class<T> type, Supplier<RedisCluster> redis) {
         ClusterBeans.register(
-                context,
-                type,
-                () -> new RedisConnection<>(type)
-                        .to(
-                                redis.get(),
-                                context.getEnvironment().getProperty("spring.data.redis.database", Integer.class, 0)));
+                context, type, () -> new RedisConnection<>(type).to(redis.get(), context.getEnvironment()));
     }
 }
