@@ -10,8 +10,10 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,15 +26,15 @@ class CorpusFiguresTest {
 
     private final List<Class<?>> entries = CorpusTest.entries();
 
-    private List<List<String>> measured(Measure measure) {
-        return entries.stream()
+    private List<List<String>> measured(Measure measure, List<Class<?>> some) {
+        return some.stream()
                 .map(entry -> Ledger.tries(entry, measure))
                 .filter(tries -> !tries.isEmpty())
                 .toList();
     }
 
     private long count(Measure measure, Predicate<List<String>> counts) {
-        return measured(measure).stream().filter(counts).count();
+        return measured(measure, entries).stream().filter(counts).count();
     }
 
     private static boolean isFound(List<String> seconds) {
@@ -44,16 +46,23 @@ class CorpusFiguresTest {
     }
 
     private String row(String title, Measure measure, Predicate<List<String>> counts) {
-        int tries = measured(measure).stream().mapToInt(List::size).min().orElse(0);
-        return "| " + title + " | " + count(measure, counts) + " of "
-                + measured(measure).size() + " | " + tries + " |\n";
+        Map<Boolean, List<Class<?>>> columns = entries.stream()
+                .collect(Collectors.partitioningBy(
+                        entry -> entry.getPackageName().matches(".*(kafka|zookeeper|redis|several)")));
+        return "| " + title + " | " + cells(measured(measure, columns.get(true)), counts) + " | "
+                + cells(measured(measure, columns.get(false)), counts) + " |\n";
+    }
+
+    private static String cells(List<List<String>> measured, Predicate<List<String>> counts) {
+        return measured.stream().filter(counts).count() + " of " + measured.size() + " | "
+                + measured.stream().mapToInt(List::size).min().orElse(0);
     }
 
     @Test
     void mostBugsAreFoundAndRepeatedAndNoTwinIsBlamed() throws IOException {
         String table = "Measured on " + LocalDate.now(ZoneOffset.UTC) + ", with "
                 + Runtime.getRuntime().availableProcessors()
-                + " cores.\n\n| | Applications | Tries of each |\n|---|--:|--:|\n"
+                + " cores.\n\n| | Kafka, ZooKeeper and Redis | Tries of each | Other systems and share groups | Tries of each |\n|---|--:|--:|--:|--:|\n"
                 + row("a default `@ExploreTest` finds the bug", Measure.FIND, CorpusFiguresTest::isFound)
                 + row(
                         "it does so within " + QUICK_SECONDS + " s",

@@ -1,6 +1,7 @@
 package io.embeddedcluster.corpus.redis;
 
 import io.embeddedcluster.world.Instance;
+import java.util.function.Supplier;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -13,11 +14,26 @@ public final class Reconnecting implements AutoCloseable {
         void with(Jedis redis) throws InterruptedException;
     }
 
-    private final HostAndPort address;
+    private final Supplier<HostAndPort> address;
     private Jedis redis;
 
     public Reconnecting(String address) {
-        this.address = HostAndPort.from(address);
+        this(() -> HostAndPort.from(address));
+    }
+
+    /** @param address names the server of each new connection */
+    Reconnecting(Supplier<HostAndPort> address) {
+        this.address = address;
+    }
+
+    /** {@return the master that the first sentinel names now} */
+    static HostAndPort master(Instance instance) {
+        try (Jedis sentinel = new Jedis(HostAndPort.from(
+                instance.properties().getProperty("redis.sentinels").split(",", 2)[0]))) {
+            return HostAndPort.from(String.join(
+                    ":",
+                    sentinel.sentinelGetMasterAddrByName(instance.properties().getProperty("redis.sentinel.master"))));
+        }
     }
 
     public Reconnecting(Instance instance) {
@@ -27,7 +43,7 @@ public final class Reconnecting implements AutoCloseable {
     /** {@return whether the commands have ended without an error} */
     public boolean attempt(Work work) throws InterruptedException {
         try {
-            redis = redis == null ? new Jedis(address) : redis;
+            redis = redis == null ? new Jedis(address.get()) : redis;
             work.with(redis);
             return true;
         } catch (JedisException failed) {
