@@ -99,10 +99,14 @@ public final class MessageLedger implements ClusterObserver {
 
     /** After a loss, a master can store the same message at the same offset again. */
     private void noteReceipt(NodeName master, StoredMessage stored, ResponseCode code) {
-        copies.getOrDefault(MessageKey.of(stored), List.of()).stream()
-                .filter(copy -> copy.master.equals(master) && copy.logOffset == stored.logOffset())
-                .reduce((older, newer) -> newer)
-                .ifPresent(copy -> copy.receipt = code);
+        List<Copy> all = copies.getOrDefault(MessageKey.of(stored), List.of());
+        for (int index = all.size() - 1; index >= 0; index--) {
+            Copy copy = all.get(index);
+            if (copy.logOffset == stored.logOffset() && copy.master.equals(master)) {
+                copy.receipt = code;
+                return;
+            }
+        }
     }
 
     private void noteEnd(NodeName master, BrokerEvent.TransactionEnded end) {

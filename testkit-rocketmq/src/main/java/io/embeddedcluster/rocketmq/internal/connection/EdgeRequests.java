@@ -38,13 +38,19 @@ public final class EdgeRequests {
         if (WITH_JSON.contains(kind)) {
             addFromBody(subjects, request);
         }
-        Optional<String> group = subjects.stream()
-                .filter(subject -> subject.kind().equals(GROUP))
-                .map(RequestSubject::name)
-                .findFirst();
+        Optional<String> group = firstGroup(subjects);
         String sender = group.orElse(request.field("producerGroup", request.field("a", "")));
         return new EdgeRequest(
                 kind, client.peer(), sender, 0, subjects, false, group.isPresent() ? client.id() : "", false);
+    }
+
+    private static Optional<String> firstGroup(SortedSet<RequestSubject> subjects) {
+        for (RequestSubject subject : subjects) {
+            if (subject.kind().equals(GROUP)) {
+                return Optional.of(subject.name());
+            }
+        }
+        return Optional.empty();
     }
 
     private static void addFromBody(SortedSet<RequestSubject> subjects, Frame request) {

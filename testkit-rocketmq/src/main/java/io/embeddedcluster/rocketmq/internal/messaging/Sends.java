@@ -19,9 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /** Serves sends of one message and of batches. A broker does not recognize a message that a client sends again. */
 final class Sends {
@@ -156,7 +156,9 @@ final class Sends {
     private Frame receipt(ResponseCode code, SendRequest request, int queueId, List<StoredMessage> stored) {
         Message first = stored.get(0).message();
         Map<String, String> fields = new LinkedHashMap<>(REGION);
-        fields.put("msgId", stored.stream().map(StoredMessage::offsetId).collect(Collectors.joining(",")));
+        StringJoiner ids = new StringJoiner(",");
+        stored.forEach(message -> ids.add(message.offsetId()));
+        fields.put("msgId", ids.toString());
         fields.put("queueId", Integer.toString(queueId));
         fields.put("queueOffset", Long.toString(stored.get(0).queueOffset()));
         String uniqueKey = (request.isBatch() ? request.message() : first).uniqueKey();

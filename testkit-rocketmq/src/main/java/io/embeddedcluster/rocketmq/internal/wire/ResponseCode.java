@@ -1,6 +1,9 @@
 package io.embeddedcluster.rocketmq.internal.wire;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** The results of requests. */
 public enum ResponseCode {
@@ -26,6 +29,9 @@ public enum ResponseCode {
     INVALID_PARAMETER(29),
     ILLEGAL_OPERATION(604);
 
+    private static final Map<Integer, ResponseCode> BY_NUMBER =
+            Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(ResponseCode::number, code -> code));
+
     private final int number;
 
     ResponseCode(int number) {
@@ -34,10 +40,7 @@ public enum ResponseCode {
 
     /** {@return the result with this number, which must exist} */
     public static ResponseCode of(int number) {
-        return Arrays.stream(values())
-                .filter(code -> code.number == number)
-                .findFirst()
-                .orElseThrow();
+        return Objects.requireNonNull(BY_NUMBER.get(number));
     }
 
     /** {@return whether the master has stored the message of a send, but could not make it safe} The client throws no exception. */
