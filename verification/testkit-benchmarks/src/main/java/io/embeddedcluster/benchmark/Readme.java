@@ -33,13 +33,13 @@ final class Readme {
         String picture = "";
         if (table == Table.RESULTS) {
             Files.writeString(module.resolve("results.svg"), Plot.of(results));
-            replace(module.resolve("../../README.md"), table, speed(results));
+            replace(module.resolve("../../README.md"), table.toString(), speed(results));
             picture = "![How many times better the testkit is](results.svg)\n\n";
         }
         IntSummaryStatistics counts = results.counts();
         replace(
                 module.resolve("README.md"),
-                table,
+                table.toString(),
                 String.format(
                         Locale.ROOT,
                         "Measured on %s, with %d cores and JDK %s.%nEach value is the median of %s JVMs.%n%n%s%s",
@@ -51,6 +51,10 @@ final class Readme {
                                 : counts.getMin() + " to " + counts.getMax(),
                         picture,
                         MarkdownTable.of(results)));
+        replace(
+                module.resolve("README.md"),
+                Highlights.MARKER,
+                Highlights.of(Files.readString(module.resolve("README.md"))));
     }
 
     private static String speed(Results results) {
@@ -69,7 +73,7 @@ final class Readme {
         return table.toString();
     }
 
-    private static void replace(Path page, Table marker, String results) throws IOException {
+    private static void replace(Path page, String marker, String results) throws IOException {
         String text = Files.readString(page);
         String begin = "<!-- " + marker + " -->\n";
         Files.writeString(

@@ -1,5 +1,6 @@
 package io.embeddedcluster.benchmark;
 
+import com.rabbitmq.client.AMQP;
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.row.Row;
 import java.util.Locale;
@@ -7,6 +8,8 @@ import java.util.Locale;
 /** The parts of the README that a run can measure and write alone. Each part has its own date. */
 enum Table {
     RESULTS,
+    REDIS,
+    FLOOR,
     SHARE,
     RABBITMQ,
     JMS,
@@ -15,6 +18,9 @@ enum Table {
 
     /** {@return the table that shows this measurement} */
     static Table of(Row row, Peer peer) {
+        if (row == Row.FLOOR) {
+            return FLOOR;
+        }
         if (row == Row.EXPLORED_RUN) {
             return EXPLORATION;
         }
@@ -25,7 +31,7 @@ enum Table {
             case AMQP -> RABBITMQ;
             case JMS -> JMS;
             case ROCKETMQ -> ROCKETMQ;
-            default -> RESULTS;
+            default -> peer.size().hasKeys() ? REDIS : RESULTS;
         };
     }
 

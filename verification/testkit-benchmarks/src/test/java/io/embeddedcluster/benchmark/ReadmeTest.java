@@ -23,6 +23,13 @@ class ReadmeTest {
                 .isSubsetOf(rows);
     }
 
+    @Test
+    void pageBeginsWithTenRowsOfItsTables() throws IOException {
+        String page = Files.readString(Path.of("README.md"));
+
+        assertThat(Highlights.of(page)).hasLineCount(12).doesNotContain("|  |").isSubstringOf(page);
+    }
+
     /** Each figure has one source. */
     @Test
     void theReadmeOfTheProjectHasTheSameValues() throws IOException {

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** How long it takes from the start of a JVM until a test has written and read a record. */
-final class FirstRecord implements Measurement {
+final class FirstRecord implements FirstUse {
 
     static final String TITLE = "JVM start to first consumed record";
 
@@ -24,9 +24,14 @@ final class FirstRecord implements Measurement {
     }
 
     @Override
-    public void measure(Peer peer, Figures figures) throws Exception {
+    public Servers start(Peer peer) throws Exception {
         Servers servers = transport.start(peer);
         servers.createTopic(KafkaClients.TOPIC, 1, peer.replicationFactor());
+        return servers;
+    }
+
+    @Override
+    public void use(Peer peer, Servers servers, Figures figures) throws Exception {
         try (KafkaProducer<byte[], byte[]> producer = KafkaClients.producer(servers, Map.of());
                 KafkaConsumer<byte[], byte[]> consumer =
                         KafkaClients.consumer(servers, List.of(new TopicPartition(KafkaClients.TOPIC, 0)))) {

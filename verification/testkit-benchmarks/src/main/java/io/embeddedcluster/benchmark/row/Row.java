@@ -14,6 +14,7 @@ public enum Row {
     FIRST_CONFIRM,
     FIRST_START,
     FIRST_MESSAGE,
+    FLOOR,
     PROGRAM,
     START,
     FAILOVER,
@@ -68,11 +69,14 @@ public enum Row {
             return this == START;
         }
         Size size = peer.size();
-        if (size == Size.ROCKETMQ) {
+        if (size == Size.ROCKETMQ && this != FLOOR) {
             return this == FIRST_MESSAGE || this == SENDS;
         }
         return switch (this) {
             case START -> true;
+            case FLOOR ->
+                List.of(Peer.TESTKIT, Peer.QUORUM, Peer.REDIS_ONE, Peer.ROCKETMQ)
+                        .contains(peer);
             case FIRST_MESSAGE, SENDS -> false;
             case FIRST_START -> size.protocol() == Peer.Protocol.JMS;
             case CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
@@ -131,6 +135,7 @@ public enum Row {
             case FIRST_CONFIRM -> new FirstConfirm();
             case FIRST_START -> new FirstStart();
             case FIRST_MESSAGE -> new FirstMessage();
+            case FLOOR -> new Floor();
             case SENDS -> new Sends();
             case PROGRAM -> new ProgramStart();
             case START -> new StartAndClose();
