@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program as another program uses it, with its standard input and output, and its ready file. */
 @Timeout(120)
-@Tag("portable")
+@Tag("programs")
 class StartTest {
 
     private static final int KILLED_BY_SIGTERM = 128 + 15;
