@@ -31,6 +31,8 @@ class ArchitectureTest extends ModuleRules {
 
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
-        return resideInAnyPackage("..internal.real", "..internal.launcher").or(simpleName("LettuceClients"));
+        return resideInAnyPackage("..internal.real", "..internal.launcher")
+                .or(simpleName("LettuceClients"))
+                .or(simpleName("Rehearsal"));
     }
 }

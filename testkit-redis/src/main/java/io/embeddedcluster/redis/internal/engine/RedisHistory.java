@@ -42,6 +42,7 @@ final class RedisHistory implements History {
     public synchronized void start() {
         requireOpen();
         if (!recording.isOn()) {
+            Rehearsal.runOnce();
             forgetWrites();
             recording.queues().log().start();
             recording.start();
