@@ -44,7 +44,9 @@ class UnorderedValuesTest {
         assertThat(hash.fields()).isEqualTo(numbers(512));
         hash.put(Bytes.of(513), Bytes.EMPTY);
         hash.remove(Bytes.of(513));
-        assertThat(hash.fields()).isNotEqualTo(numbers(512)).isEqualTo(hash.copy().fields());
+        assertThat(hash.fields())
+                .isNotEqualTo(numbers(512))
+                .isEqualTo(hash.copy().fields());
     }
 
     @Test
