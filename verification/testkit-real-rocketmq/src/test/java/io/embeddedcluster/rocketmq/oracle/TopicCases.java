@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.oracle;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
@@ -17,9 +18,11 @@ final class TopicCases {
         cases.add(
                 "route without a topic",
                 talk -> talk.nameServer(GET_ROUTEINFO_BY_TOPIC, "").askForCode());
+        // A real name server can name no address for a moment, while the broker registers the topic of another case.
         cases.add(
                 "brokers of the cluster",
-                talk -> talk.nameServer(GET_BROKER_CLUSTER_INFO, "").ask());
+                talk -> talk.nameServer(GET_BROKER_CLUSTER_INFO, "")
+                        .askUntil(answer -> new String(answer.getBody(), UTF_8).contains("127.0.0.1")));
         cases.add("route of a retry topic", talk -> {
             talk.join("ann");
             talk.route("%RETRY%$G").askUntilCode(0);
