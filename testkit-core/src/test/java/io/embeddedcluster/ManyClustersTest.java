@@ -68,17 +68,17 @@ class ManyClustersTest {
     }
 
     @Test
-    void moreClustersThanProcessorsNeedNoMoreThreads() {
+    void furtherClusterNeedsOneThreadForAllItsNodes() {
         List<Cluster> clusters = new ArrayList<>();
         try {
-            for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-                clusters.add(Cluster.builder().brokers(3).quorum(3).start());
-            }
-            Set<Thread> withOneEach = JvmHoldings.threads();
+            clusters.add(Cluster.builder().brokers(3).quorum(3).start());
+            Set<Thread> withTheFirst = JvmHoldings.threads();
             clusters.add(Cluster.builder().brokers(3).quorum(3).start());
             clusters.add(Cluster.builder().brokers(3).quorum(3).start());
 
-            assertThat(JvmHoldings.threads()).isSubsetOf(withOneEach);
+            assertThat(JvmHoldings.threads())
+                    .filteredOn(thread -> !withTheFirst.contains(thread))
+                    .hasSize(2);
             assertThat(clusters.stream().map(Cluster::bootstrapServers)).doesNotHaveDuplicates();
         } finally {
             clusters.forEach(Cluster::close);

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * the other cluster would hold the heartbeats back, and real servers would fail over. The proxies have one loop per processor, but at most
  * {@value #MAX_LOOPS}.
  *
- * <p>The loops start with their first user and end with their last user. Otherwise their threads would keep the classes of finished tests in memory. The threads are daemons, so that a cluster that is never closed does not keep the JVM alive.
+ * <p>The loops start with their first user and end with their last user. Otherwise their threads would keep the classes of finished tests
+ * in memory. The threads are daemons, so that a cluster that is never closed does not keep the JVM alive.
  *
  * <p>Threading: any thread except event loops.
  */
