@@ -76,7 +76,7 @@ public final class RedisEngine extends ServersEngine {
                 ledger,
                 servers,
                 new QueueCheck(recording.queues().log(), new LiveQueues(recording.queues(), slots, this::topology)));
-        for (int index = 0; index < plan.serverCount() + plan.sentinels().count(); index++) {
+        for (int index = 0; index < plan.nodeCount(); index++) {
             (index < plan.serverCount() ? slots : sentinels).add(add(live, index));
         }
         if (plan.isCluster()) {

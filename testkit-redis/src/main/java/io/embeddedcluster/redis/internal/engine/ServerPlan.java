@@ -32,6 +32,11 @@ public record ServerPlan(
         this(isCluster, masterCount, serverCount, config, seed, SentinelSpec.of(0, Map.of()), false, List.of());
     }
 
+    /** {@return the number of servers and sentinels} */
+    public int nodeCount() {
+        return serverCount + sentinels.count();
+    }
+
     public boolean hasReplicas() {
         return serverCount > masterCount;
     }

@@ -63,7 +63,7 @@ public final class RealRedisEngine extends ServersEngine {
         LiveNodes live = processes.live();
         Callers callers = new Callers(ports);
         ServerPlan plan = plan();
-        for (int next = 0; next < plan.serverCount() + plan.sentinels().count(); next++) {
+        for (int next = 0; next < plan.nodeCount(); next++) {
             int index = next;
             NodeName name = nameOf(index);
             NodeSlot<RealServerNode> slot = processes.add(

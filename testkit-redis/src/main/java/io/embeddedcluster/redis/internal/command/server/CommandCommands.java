@@ -142,7 +142,10 @@ public final class CommandCommands {
         return switch (call.argument(3).text().toLowerCase(Locale.ROOT)) {
             case "module" -> any -> false;
             case "aclcat" -> command -> Categories.of(command).contains(value);
-            case "pattern" -> command -> new Glob(Bytes.of(value)).matches(Bytes.of(command.name()));
+            case "pattern" -> {
+                Glob pattern = new Glob(Bytes.of(value));
+                yield command -> pattern.matches(Bytes.of(command.name()));
+            }
             default -> throw CommandException.syntax();
         };
     }
