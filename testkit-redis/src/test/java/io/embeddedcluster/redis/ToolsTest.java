@@ -15,7 +15,7 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.csc.CacheConfig;
 
-/** What monitoring tools and caches of clients read. */
+/** The commands for monitoring tools and for the caches of clients. */
 @EmbeddedRedis(
         cluster = false,
         config = {"hz=50", "tcp-keepalive=60"},

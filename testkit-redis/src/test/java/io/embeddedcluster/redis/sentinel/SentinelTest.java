@@ -21,7 +21,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** What sentinels do and answer. The deep stage also runs this class with the engine {@code redis}, so real sentinels do the same. */
+/** The actions and replies of sentinels. The deep stage also runs this class with the engine {@code redis}, so real sentinels do the same. */
 @Tag("slow")
 @EmbeddedRedis(
         cluster = false,

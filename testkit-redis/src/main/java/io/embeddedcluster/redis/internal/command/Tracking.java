@@ -129,7 +129,7 @@ public final class Tracking {
         }
     }
 
-    /** Forgets the oldest keys beyond a limit, and tells their readers. 0 is no limit. */
+    /** Forgets the oldest keys beyond a limit, and sends their readers an invalidation. 0 is no limit. */
     public void limit(long mostKeys) {
         while (mostKeys > 0 && readers.size() > mostKeys) {
             tellReaders(readers.keySet().iterator().next(), null);

@@ -1,6 +1,6 @@
 package io.embeddedcluster.redis.internal.data;
 
-/** What a database keeps for one key. */
+/** The value of one key, with its expiry and its uses. */
 final class KeyEntry {
 
     static final long NEVER = Long.MIN_VALUE;

@@ -6,7 +6,7 @@ import io.embeddedcluster.redis.internal.data.KeyspaceListener;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.List;
 
-/** Tells the parts of a server what has happened to the keys of one database. */
+/** Passes the changes of the keys of one database on to the parts of a server. */
 record KeyChanges(RedisServer server, int database) implements KeyspaceListener {
 
     @Override

@@ -3,7 +3,7 @@ package io.embeddedcluster.redis.internal.sentinel;
 import java.util.List;
 
 /**
- * What a sentinel knows at its first start. It knows all nodes, as a real sentinel does after some seconds. All nodes have the same host.
+ * The configuration of a sentinel at its first start. The sentinel knows all nodes, as a real sentinel does after some seconds. All nodes have the same host.
  *
  * @param serverPorts the first master, and then its replicas
  * @param sentinelPorts all sentinels, this sentinel too
@@ -21,7 +21,7 @@ public record SentinelSeat(
 
     static final String HOST = "127.0.0.1";
 
-    /** {@return the id of the sentinel with this port} A sentinel names its connections after the first eight digits, so they tell its port. */
+    /** {@return the id of the sentinel with this port} A sentinel names its connections after the first eight digits, so these names contain its port. */
     public static String id(int port) {
         String digits = Integer.toString(port);
         return ("0".repeat(8 - digits.length()) + digits).repeat(5);

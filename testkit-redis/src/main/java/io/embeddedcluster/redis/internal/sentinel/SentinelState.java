@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/** What a sentinel keeps on its disk. */
+/** The state that a sentinel keeps on its disk. */
 final class SentinelState {
 
     /** The highest epoch that the sentinel has heard of. */

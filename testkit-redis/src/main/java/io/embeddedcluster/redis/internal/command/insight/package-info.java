@@ -1,4 +1,4 @@
-/** What tools read of a server: statistics, the slow log and {@code MONITOR}. Threading: the event loop of the node. */
+/** The statistics of a server, its slow log and {@code MONITOR}. Threading: the event loop of the node. */
 @NullMarked
 package io.embeddedcluster.redis.internal.command.insight;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Lets a script go on in another thread. Lua cannot move a running script, so the script begins again. Up to the place where it had stopped, its
+ * Lets a script go on in another thread. Lua cannot move a running script, so the script begins again. Until the script has caught up, its
  * commands and random numbers then come from this record, and the server does nothing twice.
  */
 final class CallRecord {
