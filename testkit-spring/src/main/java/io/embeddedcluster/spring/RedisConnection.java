@@ -63,7 +63,7 @@ record RedisConnection<T>(Class<T> type) {
     private static Map<String, Object> login(RedisCluster redis, Environment application) {
         String own = application.getProperty(PREFIX + "username", "");
         if (((ServersEngine) ClusterParts.of(redis).engine())
-                .plan().logins().stream().skip(1).anyMatch(login -> login.user().equals(own))) {
+                .plan().logins().stream().anyMatch(login -> login.user().equals(own))) {
             return new HashMap<>(
                     Map.of("getUsername", own, "getPassword", application.getProperty(PREFIX + "password", "")));
         }

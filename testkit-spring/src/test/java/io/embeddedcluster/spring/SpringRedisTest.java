@@ -1,12 +1,14 @@
 package io.embeddedcluster.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import io.embeddedcluster.redis.junit.RedisUser;
 import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,18 @@ class SpringRedisTest {
             await().atMost(Duration.ofSeconds(30))
                     .ignoreExceptionsInstanceOf(DataAccessException.class)
                     .until(() -> carts.opsForSet().add("cart:1", item) != null);
+        }
+    }
+
+    @Nested
+    @SpringBootTest(
+            classes = Carts.class,
+            properties = {"spring.data.redis.username=shop", "spring.data.redis.password=outdated"})
+    @EmbeddedRedis(cluster = false, users = @RedisUser(name = "shop", password = "secret"))
+    class WithAWrongPassword {
+        @Test
+        void applicationIsRefused(@Autowired StringRedisTemplate carts) {
+            assertThatThrownBy(() -> carts.hasKey("cart:1")).hasStackTraceContaining("WRONGPASS");
         }
     }
 
