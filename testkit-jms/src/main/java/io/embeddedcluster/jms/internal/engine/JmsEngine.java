@@ -124,7 +124,8 @@ public final class JmsEngine extends LiveEngine {
         }
         slots.get(0).start();
         if (!plan.replicates()) { // otherwise the second broker could get the store first
-            live.await("the first broker serves clients", () -> !leaders().isEmpty());
+            // A question to the node would wake its event loop each millisecond, and slow the broker's start down.
+            live.await("the first broker is active", brokers.get(0)::isActive);
         }
         slots.stream().skip(1).forEach(NodeSlot::start);
         live.await("one broker serves clients, and any other broker can take over", this::hasRecovered);
