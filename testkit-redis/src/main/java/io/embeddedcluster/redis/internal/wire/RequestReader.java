@@ -77,18 +77,19 @@ public final class RequestReader {
     public Optional<List<Bytes>> next() throws RequestException {
         while (true) {
             if (missingArguments == 0) {
-                Optional<Bytes> line = line();
-                if (line.isEmpty()) {
+                boolean isTyped = waitingBytes() > 0 && waiting[position] != '*';
+                int end = endOfLine(isTyped);
+                if (end < 0) {
                     return Optional.empty();
                 }
-                if (line.get().length() == 0 || line.get().at(0) != '*') {
-                    List<Bytes> words = InlineRequest.words(line.get());
+                if (isTyped) {
+                    List<Bytes> words = InlineRequest.words(takeTypedLine(end));
                     if (!words.isEmpty()) {
                         return Optional.of(words);
                     }
                     continue;
                 }
-                missingArguments = Math.max(0, length(line.get(), MOST_ARGUMENTS, "invalid multibulk length"));
+                missingArguments = Math.max(0, takeLength(end, MOST_ARGUMENTS, "invalid multibulk length"));
                 if (isStrange && missingArguments > MOST_STRANGE_ARGUMENTS) {
                     throw new RequestException("unauthenticated multibulk length");
                 }
@@ -105,15 +106,14 @@ public final class RequestReader {
 
     private boolean readArgument() throws RequestException {
         if (missingBytes < 0) {
-            Optional<Bytes> line = line();
-            if (line.isEmpty()) {
+            int end = endOfLine(false);
+            if (end < 0) {
                 return false;
             }
-            if (line.get().length() == 0 || line.get().at(0) != '$') {
-                char got = line.get().length() == 0 ? '\r' : (char) line.get().at(0);
-                throw new RequestException("expected '$', got '" + got + "'");
+            if (waiting[position] != '$') {
+                throw new RequestException("expected '$', got '" + (char) (waiting[position] & 0xff) + "'");
             }
-            long length = length(line.get(), MOST_BULK_BYTES, "invalid bulk length");
+            long length = takeLength(end, MOST_BULK_BYTES, "invalid bulk length");
             if (length < 0) {
                 throw new RequestException("invalid bulk length");
             }
@@ -133,20 +133,22 @@ public final class RequestReader {
         return true;
     }
 
-    private static long length(Bytes line, long most, String problem) throws RequestException {
-        long length = Numbers.whole(line.slice(1, line.length())).orElse(Long.MAX_VALUE);
+    /** Takes the line that begins an array or a bulk string. */
+    private long takeLength(int end, long most, String problem) throws RequestException {
+        long length = Numbers.whole(Bytes.wrap(Arrays.copyOfRange(waiting, position + 1, end)))
+                .orElse(Long.MAX_VALUE);
+        position = end + 2;
         if (length > most) {
             throw new RequestException(problem);
         }
         return length;
     }
 
-    /** {@return the next line without its end; empty if it is not complete} */
-    private Optional<Bytes> line() throws RequestException {
-        boolean isTyped = missingArguments == 0 && waitingBytes() > 0 && waiting[position] != '*';
+    /** {@return the index at which the next line ends; -1 if the line is not complete} */
+    private int endOfLine(boolean isTyped) throws RequestException {
         for (int end = position; end < limit; end++) {
             if (waiting[end] == (isTyped ? '\n' : '\r')) {
-                return isTyped || end + 1 < limit ? Optional.of(line(end, isTyped)) : Optional.empty();
+                return isTyped || end + 1 < limit ? end : -1;
             }
         }
         if (waitingBytes() > MOST_LINE_BYTES) {
@@ -158,14 +160,14 @@ public final class RequestReader {
                         default -> "too big inline request";
                     });
         }
-        return Optional.empty();
+        return -1;
     }
 
-    /** Takes a line. A person can type a line break without a carriage return, but a program cannot send one. */
-    private Bytes line(int end, boolean isTyped) {
-        int length = end - position - (isTyped && end > position && waiting[end - 1] == '\r' ? 1 : 0);
-        Bytes line = Bytes.wrap(Arrays.copyOfRange(waiting, position, position + length));
-        position = end + (isTyped ? 1 : 2);
+    /** A person can type a line break without a carriage return, but a program cannot send one. */
+    private Bytes takeTypedLine(int end) {
+        int textEnd = end > position && waiting[end - 1] == '\r' ? end - 1 : end;
+        Bytes line = Bytes.wrap(Arrays.copyOfRange(waiting, position, textEnd));
+        position = end + 1;
         return line;
     }
 }
