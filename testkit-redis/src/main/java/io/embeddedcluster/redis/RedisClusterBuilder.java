@@ -2,10 +2,9 @@ package io.embeddedcluster.redis;
 
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.history.HistorySetting;
-import io.embeddedcluster.internal.host.live.Preloader;
 import io.embeddedcluster.redis.internal.command.Settings;
-import io.embeddedcluster.redis.internal.command.script.NativeLua;
 import io.embeddedcluster.redis.internal.engine.Login;
+import io.embeddedcluster.redis.internal.engine.PreloadedLibraries;
 import io.embeddedcluster.redis.internal.engine.RedisEngine;
 import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.real.RealRedisEngine;
@@ -20,7 +19,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The settings of Redis servers, which {@link #start()} starts. {@link RedisCluster#builder()} makes a builder.
@@ -37,8 +35,6 @@ public final class RedisClusterBuilder {
 
     /** The largest number of sentinels. */
     public static final int MAX_SENTINELS = 9;
-
-    private static final AtomicBoolean IS_FIRST = new AtomicBoolean(true);
 
     /** The configs that follow from the number of servers. */
     private static final Set<String> OWN_CONFIGS = Set.of("cluster-enabled", "replicaof");
@@ -213,10 +209,7 @@ public final class RedisClusterBuilder {
         if (engine.orElseGet(() -> RedisProgram.defaultEngine(defaultSettings)).equals(RedisProgram.REAL)) {
             return startRealServers(isRecorded);
         }
-        RedisCluster redis = IS_FIRST.getAndSet(false)
-                ? Preloader.during(
-                        this::startServers, RedisClusterBuilder.class.getClassLoader(), List.of(() -> NativeLua.load()))
-                : startServers();
+        RedisCluster redis = PreloadedLibraries.loadDuring(this::startServers);
         if (isRecorded) {
             redis.history().start();
         }
