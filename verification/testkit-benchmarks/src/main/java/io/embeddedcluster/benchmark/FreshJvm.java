@@ -62,6 +62,7 @@ final class FreshJvm {
                     .redirectOutput(output.toFile())
                     .start();
             boolean ended = process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
             List<String> lines = Files.readAllLines(output);
             if (!ended || process.exitValue() != 0) {

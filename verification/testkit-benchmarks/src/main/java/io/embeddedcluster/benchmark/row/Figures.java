@@ -23,6 +23,11 @@ public final class Figures {
         add(title, Unit.MILLIS, percentile(50, nanos) / (double) TimeUnit.MILLISECONDS.toNanos(1));
     }
 
+    /** Adds the median of the measured rates. */
+    void addMedianRate(String title, long... perSecond) {
+        add(title, Unit.PER_SECOND, (double) percentile(50, perSecond));
+    }
+
     /** Adds the 50th and the 99th percentile of the measured times, in microseconds. */
     void addPercentileMicros(String title, long... nanos) {
         for (int percent : new int[] {50, 99}) {

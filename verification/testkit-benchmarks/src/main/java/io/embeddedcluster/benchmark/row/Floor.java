@@ -16,28 +16,39 @@ final class Floor implements Measurement {
     private static final int WARM_UP_COUNT = 5;
     private static final int JVM_COUNT = 3;
 
-    private static FirstUse firstUse(Peer peer) {
+    private static List<FirstUse> firstUses(Peer peer) {
         if (peer.size().hasBrokers()) {
-            return new FirstRecord(FirstRecord.TITLE, Transport.PLAINTEXT);
+            return List.of(new FirstRecord(FirstRecord.TITLE, Transport.PLAINTEXT));
         }
-        return peer.size().hasKeys() ? new FirstSet() : peer.size().hasZnodes() ? new FirstZnode() : new FirstMessage();
+        if (peer.size().hasKeys()) {
+            return List.of(new FirstSet(), new FirstPlainSet());
+        }
+        return List.of(peer.size().hasZnodes() ? new FirstZnode() : new FirstMessage());
     }
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
-        Servers warm = firstUse(peer).start(peer);
+        for (int index = 0; index < firstUses(peer).size(); index++) {
+            compare(peer, index, figures);
+        }
+    }
+
+    private static void compare(Peer peer, int useIndex, Figures figures) throws Exception {
+        FirstUse firstUse = firstUses(peer).get(useIndex);
+        Servers warm = firstUse.start(peer);
         for (int count = 0; count < WARM_UP_COUNT; count++) {
-            firstUse(peer).use(peer, warm, new Figures(unused -> {}));
+            firstUse.use(peer, warm, new Figures(unused -> {}));
         }
         for (int count = 0; count < JVM_COUNT; count++) {
-            Figure floor = inNewJvm(peer.name(), warm.addresses());
-            Figure whole = inNewJvm(peer.name());
+            Figure floor = inNewJvm(peer.name(), Integer.toString(useIndex), warm.addresses());
+            Figure whole = inNewJvm(peer.name(), Integer.toString(useIndex));
             figures.add(whole.title(), Unit.MILLIS, whole.value());
             figures.add(whole.title() + ", floor", Unit.MILLIS, floor.value());
             figures.add(whole.title() + ", in floors", Unit.COUNT, whole.value() / floor.value());
         }
     }
 
+    /** The benchmark ends the new JVM at the deadline of this JVM. */
     private static Figure inNewJvm(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
@@ -54,13 +65,12 @@ final class Floor implements Measurement {
         }
     }
 
-    /** Measures one first use. Arguments: the peer, and the addresses of its servers if they run already. */
+    /** Measures one first use. Arguments: the peer, the index of its first use, and the addresses of its servers if they run already. */
     public static void main(String[] arguments) throws Exception {
         Peer peer = Peer.valueOf(arguments[0]);
-        Servers servers = arguments.length > 1
-                ? new Running(arguments[1])
-                : firstUse(peer).start(peer);
-        firstUse(peer).use(peer, servers, new Figures(figure -> System.out.println(figure.toLine())));
+        FirstUse firstUse = firstUses(peer).get(Integer.parseInt(arguments[1]));
+        Servers servers = arguments.length > 2 ? new Running(arguments[2]) : firstUse.start(peer);
+        firstUse.use(peer, servers, new Figures(figure -> System.out.println(figure.toLine())));
         Runtime.getRuntime().halt(0);
     }
 

@@ -6,11 +6,14 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 
-/** How long a pipeline waits for the stand-alone program with three brokers and three quorum nodes, compared with a JVM that does nothing. */
+/** How long a pipeline waits for the stand-alone program with three brokers, three quorum nodes and a topic, compared with {@code java -version}. */
 final class ProgramStart implements Measurement {
 
     private static final int STARTS = 5;
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
@@ -20,27 +23,35 @@ final class ProgramStart implements Measurement {
                 .getLocation()
                 .toURI());
         String jar = library.resolveSibling("testkit-standalone.jar").toString();
-        String javaHome = System.getProperty("java.home");
-        ProcessBuilder program = new ProcessBuilder("sh", jar, "start", "--brokers", "3", "--quorum", "3");
-        program.environment().put("JAVA_HOME", javaHome);
+        ProcessBuilder script = program("sh", jar);
+        nanosUntilReady(script); // writes the archive of classes
+        compare("start of the stand-alone program", script, figures);
+        compare("start with java -jar, without the archive", program(JAVA, "-jar", jar), figures);
+    }
+
+    private static ProcessBuilder program(String... command) {
+        ProcessBuilder program = new ProcessBuilder(command);
+        program.command().addAll(List.of("start", "--brokers", "3", "--quorum", "3", "--topic", "orders:3:3"));
+        program.environment().put("JAVA_HOME", System.getProperty("java.home"));
         program.environment().put("XDG_CACHE_HOME", System.getProperty("java.io.tmpdir"));
-        ProcessBuilder empty = new ProcessBuilder(
-                Path.of(javaHome, "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Empty.class.getName());
-        nanosUntilReady(program); // writes the archive of classes
+        return program;
+    }
+
+    private static void compare(String title, ProcessBuilder program, Figures figures)
+            throws IOException, InterruptedException {
         long[] programNanos = new long[STARTS];
-        long[] emptyNanos = new long[STARTS];
+        long[] versionNanos = new long[STARTS];
         for (int i = 0; i < STARTS; i++) {
             programNanos[i] = nanosUntilReady(program);
-            emptyNanos[i] = nanosUntilReady(empty);
+            long begin = System.nanoTime();
+            new ProcessBuilder(JAVA, "-version").start().waitFor();
+            versionNanos[i] = System.nanoTime() - begin;
         }
-        figures.addMedianMillis("start of the stand-alone program", programNanos);
+        figures.addMedianMillis(title, programNanos);
         figures.add(
-                "the same, in starts of an empty JVM",
+                title + ", in runs of java -version",
                 Unit.COUNT,
-                Figures.percentile(50, programNanos) / (double) Figures.percentile(50, emptyNanos));
+                Figures.percentile(50, programNanos) / (double) Figures.percentile(50, versionNanos));
     }
 
     private static long nanosUntilReady(ProcessBuilder command) throws IOException, InterruptedException {
@@ -54,16 +65,6 @@ final class ProgramStart implements Measurement {
             process.getOutputStream().close();
             process.waitFor();
             return nanos;
-        }
-    }
-
-    /** The empty JVM. */
-    static final class Empty {
-
-        private Empty() {}
-
-        public static void main(String[] arguments) {
-            System.out.println("ready");
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.embeddedcluster.benchmark.row;
 
 import io.embeddedcluster.benchmark.peer.Peer;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.UnifiedJedis;
@@ -12,6 +14,14 @@ final class SetRoundTrip implements Measurement {
     private static final int SETS = 20_000;
     private static final int PIPELINE = 1_000;
     private static final int PIPELINES = 300;
+
+    /** A round with a slow server ends early. */
+    private static final Duration ROUND_LIMIT = Duration.ofSeconds(2);
+
+    /** The first round that begins after the compiler has finished. */
+    private static final int WARM = 8;
+
+    private static final int WARM_ROUNDS = 5;
     private static final String VALUE = "v".repeat(100);
 
     @Override
@@ -26,21 +36,24 @@ final class SetRoundTrip implements Measurement {
                 }
             }
             figures.addPercentileMicros("SET", nanos);
-            run(client, PIPELINES);
-            long begin = System.nanoTime();
-            run(client, PIPELINES);
-            double seconds = (System.nanoTime() - begin) / (double) TimeUnit.SECONDS.toNanos(1);
-            figures.add("SET in pipelines of " + PIPELINE, Unit.PER_SECOND, PIPELINES * PIPELINE / seconds);
+            long[] rates = new long[WARM + WARM_ROUNDS];
+            Arrays.setAll(rates, round -> setsPerSecond(client));
+            String title = "SET in pipelines of " + PIPELINE;
+            figures.add(title, Unit.PER_SECOND, (double) rates[1]);
+            figures.addMedianRate(title + ", warm", Arrays.copyOfRange(rates, WARM, rates.length));
         }
     }
 
-    private static void run(UnifiedJedis client, int pipelines) {
-        for (int i = 0; i < pipelines; i++) {
+    private static long setsPerSecond(UnifiedJedis client) {
+        long begin = System.nanoTime();
+        long count = 0;
+        for (; count < PIPELINES && System.nanoTime() - begin < ROUND_LIMIT.toNanos(); count++) {
             try (AbstractPipeline pipeline = client.pipelined()) {
                 for (int key = 0; key < PIPELINE; key++) {
                     pipeline.set("key:" + key, VALUE);
                 }
             }
         }
+        return count * PIPELINE * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - begin);
     }
 }

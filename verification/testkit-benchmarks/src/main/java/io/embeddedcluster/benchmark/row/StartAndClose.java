@@ -2,11 +2,15 @@ package io.embeddedcluster.benchmark.row;
 
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.peer.Servers;
+import java.util.Arrays;
 
 /** How long ten test classes wait for the start and the end of their servers. */
 final class StartAndClose implements Measurement {
 
     private static final int STARTS = 10;
+
+    /** The last starts, whose median counts. */
+    private static final int LATER = 3;
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
@@ -24,7 +28,7 @@ final class StartAndClose implements Measurement {
         }
         figures.addMedianMillis("start, the second in a JVM", starts[1]);
         if (count == STARTS) {
-            figures.addMedianMillis("start, the tenth", starts[STARTS - 1]);
+            figures.addMedianMillis("start, later", Arrays.copyOfRange(starts, STARTS - LATER, STARTS));
         }
         figures.addMedianMillis("close", closes);
     }

@@ -2,11 +2,17 @@ package io.embeddedcluster.benchmark.row;
 
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.peer.Servers;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * How long an administrator waits for the first topic, and for later ones. The client first sends a different request, so that its classes
@@ -15,6 +21,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 final class TopicCreation implements Measurement {
 
     private static final int TOPICS = 10;
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** The last topics, whose median counts. A single one would show whether the JVM has just collected garbage. */
     private static final int LATER = 3;
@@ -34,6 +41,7 @@ final class TopicCreation implements Measurement {
         try (Admin admin = KafkaClients.admin(servers)) {
             admin.describeCluster().nodes().get();
             long[] nanos = new long[TOPICS];
+            long servedNanos = 0;
             for (int i = 0; i < TOPICS; i++) {
                 String topic = KafkaClients.TOPIC + "-" + i;
                 if (i >= TOPICS - LATER) {
@@ -44,12 +52,31 @@ final class TopicCreation implements Measurement {
                         .all()
                         .get();
                 nanos[i] = System.nanoTime() - begin;
+                if (i == 0) {
+                    Waiting.until("all partitions serve", LIMIT, () -> isServed(admin, topic));
+                    servedNanos = System.nanoTime() - begin;
+                }
                 admin.deleteTopics(List.of(topic)).all().get();
             }
             figures.addMedianMillis("topic with partitions: " + partitions, nanos[0]);
+            figures.addMedianMillis("topic with partitions: " + partitions + ", until all leaders serve", servedNanos);
             figures.addMedianMillis(
                     "topic with partitions: " + partitions + ", later",
                     Arrays.copyOfRange(nanos, TOPICS - LATER, TOPICS));
+        }
+    }
+
+    /** The controller can answer before the leaders have opened their logs. */
+    private boolean isServed(Admin admin, String topic) throws InterruptedException {
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            ends.put(new TopicPartition(topic, partition), OffsetSpec.latest());
+        }
+        try {
+            admin.listOffsets(ends).all().get();
+            return true;
+        } catch (ExecutionException notYet) {
+            return false;
         }
     }
 }
