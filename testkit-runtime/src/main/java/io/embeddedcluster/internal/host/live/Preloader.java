@@ -46,14 +46,16 @@ public final class Preloader {
     }
 
     private void run() {
-        try {
-            for (Step step : steps) {
+        for (Step step : steps) {
+            try {
                 if (!isStopped) {
                     step.load();
                 }
+            } catch (ClassNotFoundException missing) {
+                return;
+            } catch (LinkageError broken) {
+                // If the test needs this class, it gets the error itself.
             }
-        } catch (ClassNotFoundException | LinkageError missing) {
-            // If the test needs this class, it gets the error itself.
         }
     }
 
