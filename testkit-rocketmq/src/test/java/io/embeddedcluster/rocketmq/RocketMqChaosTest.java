@@ -107,6 +107,9 @@ class RocketMqChaosTest {
                     == SendStatus.SEND_OK;
         } catch (MQClientException | MQBrokerException | RemotingException | InterruptedException unknown) {
             return false;
+        } catch (IllegalStateException noRoute) { // A fault of the name server has hit the first send.
+            assertThat(noRoute).hasCauseInstanceOf(RemotingException.class);
+            return false;
         }
     }
 }
