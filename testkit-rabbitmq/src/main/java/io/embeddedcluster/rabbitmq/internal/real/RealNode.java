@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.engine.process.ProcessNode;
 import io.embeddedcluster.internal.engine.process.ProcessNodes;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import java.nio.ByteBuffer;
@@ -15,11 +16,19 @@ final class RealNode extends ProcessNode {
     private final NodePorts own;
     private final QueueAccounts accounts;
 
-    RealNode(Host host, ProcessNodes processes, NodePorts own, QueueAccounts accounts) {
+    /**
+     * A node without data first sets up its store of metadata alone, and then calls the other nodes to join them. After a wipe, their
+     * leader still takes it for a follower, and must not reach it earlier. Observed with 4.2.5: the boot can end with
+     * {@code {incompatible_feature_flags,timeout}}.
+     */
+    private boolean mustCallFirst;
+
+    RealNode(Host host, ProcessNodes processes, NodePorts own, QueueAccounts accounts, boolean isWiped) {
         super(host, processes.process(own.name()), own.agent(), reason -> processes.died(own.name(), reason));
         this.host = host;
         this.own = own;
         this.accounts = accounts;
+        this.mustCallFirst = isWiped;
     }
 
     /** The boot of a node needs a majority of the cluster. */
@@ -31,25 +40,26 @@ final class RealNode extends ProcessNode {
     @Override
     protected void listenForProcess() {
         host.network().listen(own.mapper(), new PortMapper(own)::accept);
-        own.relays()
-                .forEach((peer, port) -> host.network()
-                        .listen(
-                                port,
-                                stream -> JoinedStreams.join(
-                                        stream, handler -> host.network().connect(peer, handler))));
+        own.relays().forEach((peer, port) -> host.network().listen(port, stream -> call(peer, stream)));
+    }
+
+    private StreamHandler call(NodeName peer, Stream stream) {
+        mustCallFirst = false;
+        return JoinedStreams.join(stream, handler -> host.network().connect(peer, handler));
     }
 
     @Override
     protected StreamHandler acceptNode(Stream stream) {
-        return JoinedStreams.join(stream, toProcess(own.distribution()));
+        return mustCallFirst ? refuse(stream) : JoinedStreams.join(stream, toProcess(own.distribution()));
     }
 
     /** A client must try another node while this node boots. */
     @Override
     protected StreamHandler acceptClient(Stream stream) {
-        if (!isBooting()) {
-            return new RelayedConnection(host, stream, toProcess(own.amqp()), accounts);
-        }
+        return isBooting() ? refuse(stream) : new RelayedConnection(host, stream, toProcess(own.amqp()), accounts);
+    }
+
+    private static StreamHandler refuse(Stream stream) {
         stream.reset();
         return new Refused();
     }

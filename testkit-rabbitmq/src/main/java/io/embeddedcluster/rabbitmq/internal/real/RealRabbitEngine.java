@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -50,6 +51,7 @@ public final class RealRabbitEngine extends RabbitEngine {
     private final QueueAccounts accounts = new QueueAccounts();
     private final List<NodeFiles> files = new CopyOnWriteArrayList<>();
     private final List<NodeAgent> agents = new CopyOnWriteArrayList<>();
+    private final Set<Integer> wipedNumbers = ConcurrentHashMap.newKeySet();
 
     /** Has one element for each fault, because two faults can raise the same alarm. */
     private final List<Map.Entry<Integer, Alarm>> raisedAlarms = new ArrayList<>();
@@ -117,7 +119,9 @@ public final class RealRabbitEngine extends RabbitEngine {
         files.add(own);
         processes.define(name, own.command(program), Process::destroy);
         agents.add(new NodeAgent(
-                processes.add(addNode(host -> new RealNode(host, processes, ports, accounts))), ports.agent()));
+                processes.add(
+                        addNode(host -> new RealNode(host, processes, ports, accounts, wipedNumbers.remove(number)))),
+                ports.agent()));
     }
 
     private int portForProcess(NodeName owner) {
@@ -130,6 +134,7 @@ public final class RealRabbitEngine extends RabbitEngine {
             @Override
             public void wipe() {
                 super.wipe();
+                wipedNumbers.add(number);
                 processes.children().delete(files.get(number - 1).data());
             }
         };
