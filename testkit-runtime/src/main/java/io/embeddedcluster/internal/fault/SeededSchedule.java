@@ -121,11 +121,12 @@ public record SeededSchedule(
         first.forEach(target -> target.engine.requireOpen());
         Nemesis nemesis =
                 new Nemesis(targets, new Choices(targets, seed, requireKinds(first), isInOrder), kept, patience);
-        // A round may need the fault before it is added.
+        // The first round waits until the schedule is listed, so that the schedule is older than its faults.
         CompletableFuture<Fault> listed = new CompletableFuture<>();
         Runnable stop = first.get(0).engine.repeat("schedule", every, () -> {
+            Fault schedule = listed.join();
             if (!nemesis.turn()) {
-                listed.join().close();
+                schedule.close();
             }
         });
         listed.complete(first.get(0).active.add(toString(), new Turns(nemesis, stop)));
