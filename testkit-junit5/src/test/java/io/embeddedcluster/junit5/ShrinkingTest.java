@@ -4,7 +4,6 @@ import static io.embeddedcluster.fault.FaultKind.REFUSE;
 import static io.embeddedcluster.fault.FaultKind.WRONG_CLOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.Fault;
@@ -13,7 +12,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +47,7 @@ class ShrinkingTest {
         assertThat(notes(results)).anyMatch(note -> note.startsWith("The smallest schedule that fails follows"));
         String text = printed(results);
         assertThat(text)
+                .as(() -> "after " + results.testEvents().aborted().list())
                 .matches("(?s)The smallest schedule that fails has 1 of \\d+ faults, and failed in 10 of 10 runs\\..*")
                 .contains("seed = " + CLUSTER_SEEDS.iterator().next() + "L", ": REFUSE of broker-1", "ofMillis(10)");
 
@@ -105,11 +104,10 @@ class ShrinkingTest {
         }
     }
 
+    /** Awaitility would also throw the uncaught exceptions of the tests that run beside this test. */
     private static void awaitFaults(Cluster cluster, int count) {
         Fault storm = cluster.faults().active().get(0);
-        await().pollInterval(Duration.ofMillis(1))
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> storm.timesFired() >= count);
+        cluster.await().until(count + " faults have come", () -> storm.timesFired() >= count);
     }
 
     @Test
