@@ -26,6 +26,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -51,10 +52,12 @@ class StartTest {
 
     private final List<Process> started = new ArrayList<>();
 
+    /** The standard error of the last program, when it has ended. Windows can keep a file open beyond the end of its process. */
+    private CompletableFuture<String> errors = CompletableFuture.completedFuture("");
+
     @AfterEach
     void end() throws InterruptedException {
         for (Process process : started) {
-            // Windows cannot delete a file of a dying process, and onExit() can return before the files are closed.
             process.destroyForcibly().waitFor();
         }
     }
@@ -71,9 +74,9 @@ class StartTest {
                 Main.class.getName(),
                 "start"));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .redirectError(directory.resolve("stderr.txt").toFile())
-                .start();
+        Process process = new ProcessBuilder(command).start();
+        errors = CompletableFuture.supplyAsync(
+                () -> String.join("\n", process.errorReader().lines().toList()), task -> new Thread(task).start());
         started.add(process);
         return process;
     }
@@ -86,8 +89,7 @@ class StartTest {
                 return lines;
             }
         }
-        throw new AssertionError("the program ended and was not ready: " + lines + "\n"
-                + Files.readString(directory.resolve("stderr.txt")));
+        throw new AssertionError("the program ended and was not ready: " + lines + "\n" + errors.join());
     }
 
     private static String ask(PrintWriter in, BufferedReader out, String line) throws IOException {
@@ -190,7 +192,7 @@ class StartTest {
         assertThat(ask(in, out, "nonsense")).startsWith("error unknown command: nonsense");
         in.close();
         assertEnds(process, 0);
-        assertThat(Files.readString(directory.resolve("stderr.txt"))).isEmpty();
+        assertThat(errors.join()).isEmpty();
     }
 
     @Test
@@ -303,9 +305,7 @@ class StartTest {
         Process process = start("--brokers=0");
         process.outputWriter().close();
         assertEnds(process, 0);
-        assertThat(directory.resolve("stderr.txt"))
-                .content()
-                .contains("standard input ended without a command", "--detach-input");
+        assertThat(errors.join()).contains("standard input ended without a command", "--detach-input");
     }
 
     @Test
