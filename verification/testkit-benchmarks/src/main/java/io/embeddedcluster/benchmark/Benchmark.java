@@ -10,10 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 
@@ -37,12 +35,13 @@ public final class Benchmark {
     private static final Duration STAGGER = Duration.ofSeconds(8);
 
     private final FreshJvm jvm;
-    private final Map<Table, Results> results = new EnumMap<>(Table.class);
+    private final Table table;
+    private final Results results = new Results();
     private final Map<Cell, Duration> spent = new ConcurrentHashMap<>();
 
-    private Benchmark(FreshJvm jvm, List<Table> tables) {
+    private Benchmark(FreshJvm jvm, Table table) {
         this.jvm = jvm;
-        tables.forEach(table -> results.put(table, new Results()));
+        this.table = table;
     }
 
     /** Runs the benchmark. The argument is the directory of this module. */
@@ -60,28 +59,30 @@ public final class Benchmark {
         List<Peer> peers = selected("benchmark.peers", Peer.values());
         List<Table> tables = selected(TABLES, Table.values());
         int rounds = rounds();
-        Benchmark benchmark = new Benchmark(new FreshJvm(module.resolve("peers/target"), classes()), tables);
-        for (int round = 0; round < rounds; round++) {
-            for (Row row : rows) {
-                List<Peer> due = peers.stream()
-                        .filter(peer -> benchmark.isDue(row, peer))
-                        .toList();
-                benchmark.measure(row, due);
-                Collections.rotate(peers, 1); // no peer is always the first
+        FreshJvm jvm = new FreshJvm(module.resolve("peers/target"), classes());
+        for (Table table : tables) {
+            Benchmark benchmark = new Benchmark(jvm, table);
+            for (int round = 0; round < rounds; round++) {
+                benchmark.measureRound(rows, peers);
+            }
+            if (areTablesWhole()) {
+                new Readme(module).write(table, benchmark.results);
+            } else if (!benchmark.results.lines().isEmpty()) {
+                System.out.println(MarkdownTable.of(benchmark.results));
             }
         }
-        for (Map.Entry<Table, Results> table : benchmark.results.entrySet()) {
-            if (areTablesWhole()) {
-                new Readme(module).write(table.getKey(), table.getValue());
-            } else {
-                System.out.println(MarkdownTable.of(table.getValue()));
-            }
+    }
+
+    private void measureRound(List<Row> rows, List<Peer> peers) throws Exception {
+        for (Row row : rows) {
+            measure(row, peers.stream().filter(peer -> isDue(row, peer)).toList());
+            Collections.rotate(peers, 1); // no peer is always the first
         }
     }
 
     private boolean isDue(Row row, Peer peer) {
         Duration before = spent.get(new Cell(row, peer));
-        return results.containsKey(Table.of(row, peer))
+        return Table.of(row, peer) == table
                 && row.isFor(peer)
                 && (before == null || (!row.isSteady() && before.compareTo(ENOUGH) < 0));
     }
@@ -110,7 +111,7 @@ public final class Benchmark {
         long begin = System.nanoTime();
         try {
             for (Figure figure : jvm.measure(row, peer)) {
-                Objects.requireNonNull(results.get(Table.of(row, peer))).add(row, peer, figure);
+                results.add(row, peer, figure);
                 System.err.println(row + ", " + peer + ": " + figure.title() + ": " + figure.value() + " "
                         + figure.unit().symbol());
             }

@@ -3,6 +3,7 @@ package io.embeddedcluster.benchmark;
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.row.Figure;
 import io.embeddedcluster.benchmark.row.Figures;
+import io.embeddedcluster.benchmark.row.Java;
 import io.embeddedcluster.benchmark.row.Row;
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +20,9 @@ import java.util.stream.Stream;
 /** Measures one row with one peer in a new JVM, which has the class path of this peer. */
 final class FreshJvm {
 
-    private static final Duration LIMIT = Duration.ofMinutes(4);
+    /** Three real Kafka brokers write 6 GB in the longest row. */
+    private static final Duration LIMIT = Duration.ofMinutes(6);
+
     private static final int SHOWN_LINES = 20;
 
     private final Path peers;
@@ -39,14 +42,14 @@ final class FreshJvm {
     /**
      * Runs the JVM, and returns its figures.
      *
-     * @throws IllegalStateException with the end of the output, if the JVM fails or takes longer than four minutes
+     * @throws IllegalStateException with the end of the output, if the JVM fails or takes too long
      */
     List<Figure> measure(Row row, Peer peer) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("benchmark");
         try {
             Path output = directory.resolve("output.txt");
             List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.add(Java.PROGRAM);
             command.addAll(row.jvmOptions());
             command.addAll(List.of(
                     "-Djava.io.tmpdir=" + directory,

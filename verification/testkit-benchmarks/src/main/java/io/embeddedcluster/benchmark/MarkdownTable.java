@@ -63,6 +63,7 @@ final class MarkdownTable {
 
     /** Shows two significant digits, because further digits would change in the next run. */
     private static String number(double value) {
-        return String.format(Locale.ROOT, value < 10 && value != Math.rint(value) ? "%.1f" : "%,.0f", value);
+        int decimals = value >= 10 || value == Math.rint(value) ? 0 : value < 1 ? 2 : 1;
+        return String.format(Locale.ROOT, "%,." + decimals + "f", value);
     }
 }

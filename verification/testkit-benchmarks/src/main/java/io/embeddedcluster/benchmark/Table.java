@@ -5,16 +5,16 @@ import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.row.Row;
 import java.util.Locale;
 
-/** The parts of the README that a run can measure and write alone. Each part has its own date. */
+/** The parts of the README that a run can measure and write alone. Each part has its own date. The short tables come first. */
 enum Table {
-    RESULTS,
-    REDIS,
-    FLOOR,
-    SHARE,
-    RABBITMQ,
     JMS,
     ROCKETMQ,
-    EXPLORATION;
+    FLOOR,
+    EXPLORATION,
+    SHARE,
+    REDIS,
+    RABBITMQ,
+    RESULTS;
 
     /** {@return the table that shows this measurement} */
     static Table of(Row row, Peer peer) {

@@ -7,6 +7,8 @@ import java.util.function.Consumer;
 /** Collects the figures of a row, in the order of the table. */
 public final class Figures {
 
+    static final int MEDIAN_ROUNDS = 5;
+
     private final Consumer<Figure> sink;
 
     /** Passes each figure to {@code sink}. */
@@ -23,9 +25,10 @@ public final class Figures {
         add(title, Unit.MILLIS, percentile(50, nanos) / (double) TimeUnit.MILLISECONDS.toNanos(1));
     }
 
-    /** Adds the median of the measured rates. */
-    void addMedianRate(String title, long... perSecond) {
-        add(title, Unit.PER_SECOND, (double) percentile(50, perSecond));
+    /** Adds the median of the rates of {@value #MEDIAN_ROUNDS} rounds in a row. */
+    void addMedianRate(String title, long[] perSecond, int firstRound) {
+        add(title, Unit.PER_SECOND, (double)
+                percentile(50, Arrays.copyOfRange(perSecond, firstRound, firstRound + MEDIAN_ROUNDS)));
     }
 
     /** Adds the 50th and the 99th percentile of the measured times, in microseconds. */

@@ -6,7 +6,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,12 +45,12 @@ final class Floor implements Measurement {
             figures.add(whole.title() + ", floor", Unit.MILLIS, floor.value());
             figures.add(whole.title() + ", in floors", Unit.COUNT, whole.value() / floor.value());
         }
+        warm.close();
     }
 
     /** The benchmark ends the new JVM at the deadline of this JVM. */
     private static Figure inNewJvm(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        List<String> command = new ArrayList<>(List.of(Java.PROGRAM));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-classpath", System.getProperty("java.class.path"), Floor.class.getName()));
         command.addAll(List.of(arguments));

@@ -12,8 +12,6 @@ import java.util.List;
 final class ProgramStart implements Measurement {
 
     private static final int STARTS = 5;
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
@@ -26,7 +24,7 @@ final class ProgramStart implements Measurement {
         ProcessBuilder script = program("sh", jar);
         nanosUntilReady(script); // writes the archive of classes
         compare("start of the stand-alone program", script, figures);
-        compare("start with java -jar, without the archive", program(JAVA, "-jar", jar), figures);
+        compare("start with java -jar, without the archive", program(Java.PROGRAM, "-jar", jar), figures);
     }
 
     private static ProcessBuilder program(String... command) {
@@ -44,7 +42,7 @@ final class ProgramStart implements Measurement {
         for (int i = 0; i < STARTS; i++) {
             programNanos[i] = nanosUntilReady(program);
             long begin = System.nanoTime();
-            new ProcessBuilder(JAVA, "-version").start().waitFor();
+            new ProcessBuilder(Java.PROGRAM, "-version").start().waitFor();
             versionNanos[i] = System.nanoTime() - begin;
         }
         figures.addMedianMillis(title, programNanos);

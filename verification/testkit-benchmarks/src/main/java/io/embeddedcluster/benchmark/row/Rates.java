@@ -3,7 +3,6 @@ package io.embeddedcluster.benchmark.row;
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.peer.Servers;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +17,6 @@ import org.apache.kafka.common.TopicPartition;
 final class Rates implements Measurement {
 
     static final int PARTITIONS = 3;
-
-    /** Each figure is the median of this many rounds. */
-    private static final int ROUNDS = 5;
 
     /** The first round that begins after the compiler has finished. */
     private static final int WARM = 16;
@@ -44,24 +40,24 @@ final class Rates implements Measurement {
     @Override
     public void measure(Peer peer, Figures figures) throws Exception {
         Servers servers = transport.start(peer);
-        long[] produceNanos = new long[WARM + ROUNDS];
-        long[] consumeNanos = new long[WARM + ROUNDS];
+        long[] produced = new long[WARM + Figures.MEDIAN_ROUNDS];
+        long[] consumed = new long[produced.length];
         try (Admin admin = KafkaClients.admin(servers);
                 KafkaProducer<byte[], byte[]> producer = KafkaClients.producer(servers, Map.of())) {
-            for (int round = 0; round < WARM + ROUNDS; round++) {
+            for (int round = 0; round < produced.length; round++) {
                 String topic = "rates-" + round;
                 servers.createTopic(topic, PARTITIONS, peer.replicationFactor());
                 writeFirst(producer, topic);
-                produceNanos[round] = produce(producer, topic);
-                consumeNanos[round] = consume(servers, topic);
+                produced[round] = perSecond(produce(producer, topic));
+                consumed[round] = perSecond(consume(servers, topic));
                 admin.deleteTopics(List.of(topic)).all().get();
             }
         }
         String records = transport.title(" records of " + recordBytes + " B");
-        figures.add("produced" + records, Unit.PER_SECOND, perSecond(produceNanos, 1));
-        figures.add("consumed" + records, Unit.PER_SECOND, perSecond(consumeNanos, 1));
-        figures.add("produced" + records + ", warm", Unit.PER_SECOND, perSecond(produceNanos, WARM));
-        figures.add("consumed" + records + ", warm", Unit.PER_SECOND, perSecond(consumeNanos, WARM));
+        figures.addMedianRate("produced" + records, produced, 1);
+        figures.addMedianRate("consumed" + records, consumed, 1);
+        figures.addMedianRate("produced" + records + ", warm", produced, WARM);
+        figures.addMedianRate("consumed" + records + ", warm", consumed, WARM);
     }
 
     /**
@@ -75,9 +71,8 @@ final class Rates implements Measurement {
         }
     }
 
-    private double perSecond(long[] nanos, int firstRound) {
-        long median = Figures.percentile(50, Arrays.copyOfRange(nanos, firstRound, firstRound + ROUNDS));
-        return records * (double) TimeUnit.SECONDS.toNanos(1) / median;
+    private long perSecond(long nanos) {
+        return records * TimeUnit.SECONDS.toNanos(1) / nanos;
     }
 
     long produce(KafkaProducer<byte[], byte[]> producer, String topic) {

@@ -21,7 +21,6 @@ final class SetRoundTrip implements Measurement {
     /** The first round that begins after the compiler has finished. */
     private static final int WARM = 8;
 
-    private static final int WARM_ROUNDS = 5;
     private static final String VALUE = "v".repeat(100);
 
     @Override
@@ -36,11 +35,11 @@ final class SetRoundTrip implements Measurement {
                 }
             }
             figures.addPercentileMicros("SET", nanos);
-            long[] rates = new long[WARM + WARM_ROUNDS];
+            long[] rates = new long[WARM + Figures.MEDIAN_ROUNDS];
             Arrays.setAll(rates, round -> setsPerSecond(client));
             String title = "SET in pipelines of " + PIPELINE;
             figures.add(title, Unit.PER_SECOND, (double) rates[1]);
-            figures.addMedianRate(title + ", warm", Arrays.copyOfRange(rates, WARM, rates.length));
+            figures.addMedianRate(title + ", warm", rates, WARM);
         }
     }
 
