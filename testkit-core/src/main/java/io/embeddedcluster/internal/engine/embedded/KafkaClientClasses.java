@@ -2,9 +2,7 @@ package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.host.live.Preloader;
 import java.lang.management.ManagementFactory;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -15,18 +13,19 @@ final class KafkaClientClasses {
 
     private static final ClassLoader LOADER = KafkaClientClasses.class.getClassLoader();
     private static final String PACKAGE = "org.apache.kafka.";
-    private static final AtomicBoolean IS_DUE = new AtomicBoolean(true);
+    private static final Preloader PRELOADER = preloader();
 
     private KafkaClientClasses() {}
 
     /** Runs the start of brokers, and returns its result. */
     static <T> T loadDuring(Supplier<T> start) {
-        return IS_DUE.getAndSet(false) ? Preloader.during(start, LOADER, steps()) : start.get();
+        return PRELOADER.during(start);
     }
 
     /** The first classes initialize several hundred others, which each client needs. None of the classes logs when it is initialized. */
-    private static List<Preloader.Step> steps() {
-        return List.of(
+    private static Preloader preloader() {
+        return new Preloader(
+                LOADER,
                 KafkaClientClasses::requireClientOfTest,
                 initialize("common.protocol.ApiKeys"),
                 initialize("common.protocol.Errors"),
@@ -51,6 +50,6 @@ final class KafkaClientClasses {
     }
 
     private static Preloader.Step initialize(String name) {
-        return () -> Class.forName(PACKAGE + name, true, LOADER);
+        return Preloader.initialize(PACKAGE + name);
     }
 }

@@ -44,6 +44,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     private final Host host;
     private final Seat seat;
     private final JmsHistory history;
+    private final Runnable whenListening;
     private final Optional<PairMember> member;
     private final Map<Stream, RelayedConnection> clients = new LinkedHashMap<>();
     private volatile Term term;
@@ -54,10 +55,11 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     /** 0 unless the broker is active. */
     private int innerPort;
 
-    BrokerNode(Host host, Seat seat, JmsHistory history) {
+    BrokerNode(Host host, Seat seat, JmsHistory history, Runnable whenListening) {
         this.host = host;
         this.seat = seat;
         this.history = history;
+        this.whenListening = whenListening;
         this.term = newTerm();
         this.member = seat.partner().map(partner -> new PairMember(host, () -> resign("lost the lock")));
     }
@@ -142,8 +144,13 @@ final class BrokerNode implements NodeProgram, BrokerListener {
             isBackup = false;
             isBooting = false;
             host.journal().record("broker-active", "");
-            seat.slot().shutPorts(false, () -> host.execute(() -> isListening = true));
+            seat.slot().shutPorts(false, () -> host.execute(this::listening));
         });
+    }
+
+    private void listening() {
+        isListening = true;
+        whenListening.run();
     }
 
     @Override

@@ -21,6 +21,8 @@ import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.host.live.Preloader;
 import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.jms.internal.bridge.Broker;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
@@ -32,6 +34,7 @@ import io.embeddedcluster.jms.internal.library.Brokers;
 import io.embeddedcluster.jms.internal.library.Library;
 import io.embeddedcluster.jms.internal.library.LibraryBroker;
 import io.embeddedcluster.jms.internal.pair.LockNode;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +44,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,6 +57,11 @@ import org.slf4j.LoggerFactory;
 public final class JmsEngine extends LiveEngine {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(JmsEngine.class);
+    private static final Preloader EVENT_LOOP = Preloader.ofEventLoop();
+
+    /** How often the wait for the first broker looks for a defect. A look in each millisecond would slow the broker's start down. */
+    private static final Duration DEFECT_INTERVAL = Duration.ofMillis(100);
+
     private static final DiskPolicy DISK = new DiskPolicy(DiskSpace.unlimited(), true);
     private static final Set<Capability> CAPABILITIES = Set.of(
             NodeCapability.KILL,
@@ -67,6 +76,7 @@ public final class JmsEngine extends LiveEngine {
     private final ClusterPlan plan;
     private final Brokers libraries;
     private final JmsHistory history;
+    private final CountDownLatch firstListening = new CountDownLatch(1);
     private final List<LibraryBroker> brokers = new CopyOnWriteArrayList<>();
     private final List<NodeSlot<BrokerNode>> slots = new CopyOnWriteArrayList<>();
     private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
@@ -89,7 +99,7 @@ public final class JmsEngine extends LiveEngine {
      */
     public static JmsEngine start(ClusterPlan plan, long seed, Map<String, String> settings) {
         JmsEngine engine = new JmsEngine(
-                new Brokers(plan.isArtemis() ? Library.ARTEMIS : Library.CLASSIC, settings),
+                EVENT_LOOP.during(() -> new Brokers(plan.isArtemis() ? Library.ARTEMIS : Library.CLASSIC, settings)),
                 new LiveNodes(LiveNodes.seedFor(seed)),
                 plan);
         try {
@@ -124,8 +134,7 @@ public final class JmsEngine extends LiveEngine {
         }
         slots.get(0).start();
         if (!plan.replicates()) { // otherwise the second broker could get the store first
-            // A question to the node would wake its event loop each millisecond, and slow the broker's start down.
-            live.await("the first broker is active", brokers.get(0)::isActive);
+            live.await("the first broker is active", () -> UninterruptibleWait.on(firstListening, DEFECT_INTERVAL));
         }
         slots.stream().skip(1).forEach(NodeSlot::start);
         live.await("one broker serves clients, and any other broker can take over", this::hasRecovered);
@@ -145,7 +154,10 @@ public final class JmsEngine extends LiveEngine {
                     .mapToObj(port -> partner(slots.get(number % 2), port))
                     .findFirst();
             return new BrokerNode(
-                    host, new BrokerNode.Seat(number, slots.get(number - 1), broker, plan, partner), history);
+                    host,
+                    new BrokerNode.Seat(number, slots.get(number - 1), broker, plan, partner),
+                    history,
+                    firstListening::countDown);
         });
         slot.shutPorts(true, () -> {});
         brokers.add(broker);

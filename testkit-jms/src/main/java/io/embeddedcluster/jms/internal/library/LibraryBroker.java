@@ -56,18 +56,6 @@ public final class LibraryBroker {
         }
     }
 
-    /** {@return whether the broker serves clients} */
-    public boolean isActive() {
-        Run run = current.get();
-        return run != null && run.active().isPresent();
-    }
-
-    /** {@return whether the broker waits, and has all that it needs to become active} */
-    public boolean canTakeOver() {
-        Run run = current.get();
-        return run != null && run.canTakeOver();
-    }
-
     /**
      * Asks the broker, and waits for the answer. An event loop must not call this method.
      *

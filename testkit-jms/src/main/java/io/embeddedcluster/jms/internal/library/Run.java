@@ -57,10 +57,6 @@ final class Run implements BrokerListener {
         return !isEnding && state == State.ACTIVE ? Optional.ofNullable(broker) : Optional.empty();
     }
 
-    boolean canTakeOver() {
-        return !isEnding && state == State.READY;
-    }
-
     /** From now on, the listener gets only the steps of messages, which may still reach the disk. */
     void end(boolean isKill) {
         isEnding = true;

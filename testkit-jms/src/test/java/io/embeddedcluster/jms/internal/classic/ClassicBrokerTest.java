@@ -283,8 +283,7 @@ class ClassicBrokerTest {
             CompletableFuture<Throwable> load =
                     CompletableFuture.supplyAsync(() -> catchThrowable(() -> sendForEver(session, count, confirmed)));
             await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> confirmed.size() >= goal);
-            assertThat(standby.canTakeOver()).isTrue();
-            assertThat(standby.isActive()).isFalse();
+            assertThat(next.isStandby()).isTrue();
 
             // Without a node, nothing cuts the client off. So only the confirmations before the kill count.
             List<String> promised = List.copyOf(confirmed);

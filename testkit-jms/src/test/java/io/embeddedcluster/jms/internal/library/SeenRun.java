@@ -17,6 +17,7 @@ public final class SeenRun implements BrokerListener {
     private final CompletableFuture<Integer> port = new CompletableFuture<>();
     private final List<MessageStep> steps = new CopyOnWriteArrayList<>();
     private final List<QueueName> deleted = new CopyOnWriteArrayList<>();
+    private volatile boolean canTakeOver;
 
     /** Starts a broker with the queue "orders". */
     public static SeenRun start(LibraryBroker broker, Map<String, String> settings) {
@@ -28,6 +29,11 @@ public final class SeenRun implements BrokerListener {
     /** Waits until the broker serves. */
     public String address() throws Exception {
         return "127.0.0.1:" + port.get(1, TimeUnit.MINUTES);
+    }
+
+    /** {@return whether the broker can take over, and has not served yet} */
+    public boolean isStandby() {
+        return canTakeOver && !port.isDone();
     }
 
     public List<MessageStep> steps() {
@@ -45,7 +51,7 @@ public final class SeenRun implements BrokerListener {
 
     @Override
     public void waiting(boolean canTakeOver) {
-        // The broker itself can tell.
+        this.canTakeOver = canTakeOver;
     }
 
     @Override

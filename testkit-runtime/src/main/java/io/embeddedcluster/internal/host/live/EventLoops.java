@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -56,6 +57,15 @@ final class EventLoops {
             threads.add(thread);
             return thread;
         });
+    }
+
+    /** Loads the classes of a loop. Does nothing if too few file descriptors are free, which the next loop reports. */
+    static void loadClasses() {
+        try {
+            own().leave();
+        } catch (UncheckedIOException reportedLater) {
+            // The thread of the test gets the same error.
+        }
     }
 
     /** Makes one loop for one user, which must call {@link #leave} at the end. */

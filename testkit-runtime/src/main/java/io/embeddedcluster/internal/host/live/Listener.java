@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Listener {
 
+    private static volatile boolean areClassesLoaded;
+
     private final Channel channel;
     private boolean isReady;
     private boolean isReading;
@@ -43,17 +45,8 @@ final class Listener {
      * @throws UncheckedIOException if the port cannot be opened; the message names the node and the port
      */
     static Listener open(LiveMachine machine, LiveHost host, PortReservation port, int backlog) {
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(machine.loop())
-                .channel(NioServerSocketChannel.class)
-                .option(ChannelOption.AUTO_READ, false)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .option(ChannelOption.SO_BACKLOG, backlog)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.ALLOCATOR, HeapBuffers.SHARED)
-                .childHandler(new Accepted(machine, host, machine.tls(port)));
-        // On the event loop, both calls finish before they return.
-        ChannelFuture registered = bootstrap.register();
+        // On the event loop, registering and binding finish before they return.
+        ChannelFuture registered = register(machine, host, machine.tls(port), backlog);
         Throwable problem = registered.cause();
         if (problem == null) {
             Channel channel = registered.channel();
@@ -68,6 +61,30 @@ final class Listener {
                 machine.name() + " cannot listen on " + HostPort.toString(port.address()) + ": "
                         + root(problem).getMessage(),
                 problem instanceof IOException cause ? cause : new IOException(problem));
+    }
+
+    /** Loads Netty's classes for a port, unless this JVM has them. The socket for this purpose is never bound, so no client can reach it. */
+    static void loadClasses(LiveMachine machine, LiveHost host) {
+        if (!areClassesLoaded) {
+            ChannelFuture registered = register(machine, host, TlsPolicy.NONE, 1);
+            if (registered.isSuccess()) {
+                registered.channel().close();
+            }
+        }
+    }
+
+    private static ChannelFuture register(LiveMachine machine, LiveHost host, TlsPolicy tls, int backlog) {
+        areClassesLoaded = true;
+        return new ServerBootstrap()
+                .group(machine.loop())
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.AUTO_READ, false)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .option(ChannelOption.SO_BACKLOG, backlog)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.ALLOCATOR, HeapBuffers.SHARED)
+                .childHandler(new Accepted(machine, host, tls))
+                .register();
     }
 
     /** Returns the original problem. Netty wraps it if it cannot create the socket. */

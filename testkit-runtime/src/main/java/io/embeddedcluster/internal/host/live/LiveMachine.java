@@ -150,6 +150,9 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
             throw e;
         }
         run.dispatch(task);
+        if (arePortsShut) { // the node waits for a real server, so the loop has time
+            Listener.loadClasses(this, run);
+        }
     }
 
     /** Disturbs all streams that send over this link, and returns their number. */

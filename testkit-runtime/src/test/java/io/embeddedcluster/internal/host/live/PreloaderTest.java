@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +17,8 @@ class PreloaderTest {
             throw new NoClassDefFoundError("an optional library");
         };
 
-        boolean hasRun = Preloader.during(
-                () -> UninterruptibleWait.on(next, Duration.ofSeconds(30)),
-                getClass().getClassLoader(),
-                List.of(broken, next::countDown));
+        boolean hasRun = new Preloader(getClass().getClassLoader(), broken, next::countDown)
+                .during(() -> UninterruptibleWait.on(next, Duration.ofSeconds(30)));
 
         assertThat(hasRun).isTrue();
     }
