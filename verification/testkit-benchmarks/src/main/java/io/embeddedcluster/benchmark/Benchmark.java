@@ -20,13 +20,14 @@ import java.util.concurrent.FutureTask;
  * gets the medians if all rows and peers are measured. Otherwise they are printed.
  *
  * <p>System properties, all optional: {@code benchmark.rows} and {@code benchmark.peers} contain names, separated by commas.
- * {@code benchmark.rounds} is at least 1, and 9 by default. {@code benchmark.classes} is a class path that comes before the testkit's jar.
+ * {@code benchmark.rounds} is at least 1, and by default 9, or 21 for JMS. {@code benchmark.classes} is a class path that comes before the testkit's jar.
  * {@code benchmark.tables} selects whole {@linkplain Table tables}, which the README gets if no other property is set.
  */
 public final class Benchmark {
 
     private static final String TABLES = "benchmark.tables";
     private static final String DEFAULT_ROUNDS = "9";
+    private static final String MANY_ROUNDS = "21";
 
     /** If a peer has spent this time on a row, it gets no further round. A slow row already repeats its work within one JVM. */
     private static final Duration ENOUGH = Duration.ofSeconds(12);
@@ -58,11 +59,10 @@ public final class Benchmark {
         List<Row> rows = selected("benchmark.rows", Row.values());
         List<Peer> peers = selected("benchmark.peers", Peer.values());
         List<Table> tables = selected(TABLES, Table.values());
-        int rounds = rounds();
         FreshJvm jvm = new FreshJvm(module.resolve("peers/target"), classes());
         for (Table table : tables) {
             Benchmark benchmark = new Benchmark(jvm, table);
-            for (int round = 0; round < rounds; round++) {
+            for (int round = 0; round < rounds(table); round++) {
                 benchmark.measureRound(rows, peers);
             }
             if (areTablesWhole()) {
@@ -84,7 +84,7 @@ public final class Benchmark {
         Duration before = spent.get(new Cell(row, peer));
         return Table.of(row, peer) == table
                 && row.isFor(peer)
-                && (before == null || (!row.isSteady() && before.compareTo(ENOUGH) < 0));
+                && (before == null || (!row.isSteady() && (table.needsManyJvms() || before.compareTo(ENOUGH) < 0)));
     }
 
     private void measure(Row row, List<Peer> peers) throws Exception {
@@ -143,8 +143,8 @@ public final class Benchmark {
         return selected;
     }
 
-    private static int rounds() {
-        String rounds = System.getProperty("benchmark.rounds", DEFAULT_ROUNDS);
+    private static int rounds(Table table) {
+        String rounds = System.getProperty("benchmark.rounds", table.needsManyJvms() ? MANY_ROUNDS : DEFAULT_ROUNDS);
         if (!rounds.matches("[1-9]\\d{0,3}")) {
             throw new IllegalArgumentException("benchmark.rounds is " + rounds + ", but has to be 1 to 9999");
         }

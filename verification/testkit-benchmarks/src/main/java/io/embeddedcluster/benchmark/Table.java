@@ -35,6 +35,11 @@ enum Table {
         };
     }
 
+    /** {@return whether both sides run the same server, so that the difference of the sides is as small as the noise of a few JVMs} */
+    boolean needsManyJvms() {
+        return this == JMS;
+    }
+
     /** {@return the name in the option and in the markers of the page} */
     @Override
     public String toString() {
