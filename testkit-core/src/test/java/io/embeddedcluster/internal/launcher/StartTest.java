@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.URI;
 import java.nio.charset.Charset;
@@ -76,18 +75,10 @@ class StartTest {
                 "start"));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).start();
-        errors = CompletableFuture.supplyAsync(() -> readErrors(process), task -> new Thread(task).start())
-                .orTimeout(2, TimeUnit.MINUTES);
+        errors = CompletableFuture.supplyAsync(
+                () -> String.join("\n", process.errorReader().lines().toList()), task -> new Thread(task).start());
         started.add(process);
         return process;
-    }
-
-    private static String readErrors(Process process) {
-        try {
-            return new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private List<String> readUntilReady(BufferedReader out) throws IOException {
