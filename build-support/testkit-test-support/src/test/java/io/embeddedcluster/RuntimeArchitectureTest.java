@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.support.ModuleRules;
 import io.embeddedcluster.world.TrustedCertificate;
@@ -90,7 +91,7 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.world",
                         "..internal.moment",
                         "..internal.application")
-                .or(belongToAnyOf(Polling.class, World.class, TrustedCertificate.class))
+                .or(belongToAnyOf(Polling.class, Wakeups.class, World.class, TrustedCertificate.class))
                 .or(simpleName("Deadline"));
     }
 

@@ -22,7 +22,7 @@ public interface Await {
     void isRecovered();
 
     /**
-     * Waits for any condition.
+     * Waits for any condition. The calling thread evaluates it after each journal entry and each effect, and at least every 50 ms.
      *
      * @param what the condition in words, for example {@code "all orders are shipped"}
      */

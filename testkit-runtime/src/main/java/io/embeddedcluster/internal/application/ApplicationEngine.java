@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.InstanceFactory;
@@ -18,8 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Runs the instances of one application as the nodes of a cluster. So they have the journal, the lanes, the splits and the schedules of any node. */
@@ -178,14 +179,11 @@ public final class ApplicationEngine extends LiveEngine {
         boolean wasInterrupted = Thread.interrupted();
         try (callers;
                 live) {
-            List<BooleanSupplier> closings =
-                    instances.stream().map(InstanceControl::beginToClose).toList();
-            Polling.await(name + " has closed", GRACE, () -> closings.stream().allMatch(BooleanSupplier::getAsBoolean));
+            CompletableFuture<?>[] closings =
+                    instances.stream().map(InstanceControl::beginToClose).toArray(CompletableFuture<?>[]::new);
+            Polling.awaitAny(name + " has closed", GRACE, CompletableFuture.allOf(closings));
             instances.forEach(InstanceControl::end);
-            Polling.await(
-                    name + " has ended",
-                    Life.FORCE_LIMIT.multipliedBy(2),
-                    () -> background.stream().noneMatch(Thread::isAlive));
+            background.forEach(thread -> UninterruptibleWait.onEndOf(thread, Life.FORCE_LIMIT.multipliedBy(2)));
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

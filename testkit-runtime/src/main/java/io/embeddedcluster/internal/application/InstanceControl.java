@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -98,10 +97,7 @@ final class InstanceControl implements NodeControl {
         }
         Life next = boot();
         CompletableFuture<AutoCloseable> started = next.begin(engine.factory());
-        Polling.await(
-                name() + " has started",
-                START_LIMIT,
-                () -> started.isDone() || next.gate().isDead());
+        next.await(name() + " has started", START_LIMIT, started);
         try {
             if (!next.gate().isDead() && started.getNow(null) == null) {
                 throw failed(
@@ -201,11 +197,7 @@ final class InstanceControl implements NodeControl {
         if (!slot.isResponsive()) {
             throw new IllegalStateException(name() + " is down or paused");
         }
-        CompletableFuture<?> closed = last.close();
-        boolean isInTime = Polling.await(
-                name() + " has closed",
-                SHUTDOWN_LIMIT,
-                () -> closed.isDone() || last.gate().isDead());
+        boolean isInTime = last.await(name() + " has closed", SHUTDOWN_LIMIT, last.close());
         synchronized (this) {
             if (!last.gate().isDead() && isInTime) {
                 slot.shutdown();
@@ -229,9 +221,9 @@ final class InstanceControl implements NodeControl {
         life().resume();
     }
 
-    /** Begins the end of the instance at the end of the world. Returns a test for the end of {@code close()}. */
-    BooleanSupplier beginToClose() {
-        return slot.isResponsive() ? life().close()::isDone : () -> true;
+    /** Begins the end of the instance at the end of the world. The result is done when {@code close()} has ended. */
+    CompletableFuture<?> beginToClose() {
+        return slot.isResponsive() ? life().close() : CompletableFuture.completedFuture(true);
     }
 
     /** Ends the instance by force, unless it has ended. */

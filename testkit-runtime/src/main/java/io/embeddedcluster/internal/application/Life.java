@@ -29,6 +29,7 @@ final class Life {
     private final InstanceThreads threads;
     private final Instance handle;
     private final CompletableFuture<AutoCloseable> started = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> death = new CompletableFuture<>();
     private @Nullable CompletableFuture<?> closed;
 
     Life(String instance, List<Door> doors, BiConsumer<Thread, Throwable> whenDied, Function<Life, Instance> handleOf) {
@@ -97,6 +98,12 @@ final class Life {
         threads.ignoreDeaths();
         gate.set(Gate.State.DEAD);
         process().ifPresent(InstanceProcess::kill);
+        death.complete(true);
+    }
+
+    /** Returns whether a step of this start has ended in time, or the start has died. */
+    boolean await(String what, Duration limit, CompletableFuture<?> step) {
+        return Polling.awaitAny(what, limit, step, death);
     }
 
     void pause() {

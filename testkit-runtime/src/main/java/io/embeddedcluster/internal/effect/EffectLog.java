@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.history.TextRecording;
+import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.world.Instance;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,7 @@ public final class EffectLog implements AutoCloseable {
         String value = RecordText.of(Objects.requireNonNull(work, "effect").toString());
         stored.add(new ReportedEffect(Thread.currentThread().getName(), list, value, stored.tick()));
         counts.merge(list, 1L, Long::sum);
+        Wakeups.raise();
     }
 
     /** {@return how many effects a list has} */

@@ -118,6 +118,7 @@ public final class EventJournal implements Journal {
         }
         JournalEntry event = new JournalEntry(nextSequence++, micros / 1_000L, node, kind, detail, isByTest);
         events.addLast(new Numbered(NEXT_NUMBER.getAndIncrement(), micros, event));
+        Wakeups.raise();
         return event;
     }
 

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.Wakeups;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +46,7 @@ public final class Ambush implements Moments.Listener {
     private final TestStack test = new TestStack();
     private final AtomicLong count = new AtomicLong();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile @Nullable Hit hit;
     private volatile OptionalLong overNanos = OptionalLong.empty();
 
@@ -52,7 +55,6 @@ public final class Ambush implements Moments.Listener {
 
     private volatile boolean wasJudgedEarly;
     private volatile boolean isJudging;
-    private volatile boolean isClosed;
     private volatile @Nullable RuntimeException problem;
 
     /**
@@ -114,8 +116,9 @@ public final class Ambush implements Moments.Listener {
                 .active()
                 .add(FaultEntries.AIM + aim, Disturbance.of(() -> hit == null ? 0 : 1, () -> {
                     synchronized (this) {
-                        isClosed = true;
+                        closed.complete(true);
                     }
+                    Wakeups.raise();
                     removal.run();
                     if (hit != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
                         throw new IllegalStateException(aim + " has not ended within " + ACTION_LIMIT);
@@ -207,7 +210,7 @@ public final class Ambush implements Moments.Listener {
         if (found.isEmpty() || count.incrementAndGet() != aim.call()) {
             return Optional.empty();
         }
-        Stage stage = new Stage(moments, occurrence, aim.toString(), () -> isClosed);
+        Stage stage = new Stage(moments, occurrence, aim.toString(), closed);
         if (!begin(found.get(), occurrence, stage)) {
             return Optional.empty();
         }
@@ -219,7 +222,7 @@ public final class Ambush implements Moments.Listener {
     }
 
     private synchronized boolean begin(Hazard hazard, Occurrence occurrence, Stage stage) {
-        if (isClosed) {
+        if (closed.isDone()) {
             return false;
         }
         Hit now = Hit.now(hazard, occurrence, aim.call(), moments, test);
@@ -253,6 +256,7 @@ public final class Ambush implements Moments.Listener {
             overNanos = OptionalLong.of(System.nanoTime());
             stage.release();
             ended.countDown();
+            Wakeups.raise();
         }
     }
 
@@ -279,16 +283,15 @@ public final class Ambush implements Moments.Listener {
     }
 
     private List<Finding> judgeAfterRecovery(Supplier<List<Finding>> check) {
-        Polling.await("the fault is over", ACTION_LIMIT, () -> !isLasting());
-        Polling.await(
-                "the application is quiet", Stage.QUIET_LIMIT, () -> silence().compareTo(Stage.QUIET) >= 0);
-        return Polling.ask(
+        Polling.awaitOpen("the fault is over", ACTION_LIMIT, ended);
+        Polling.awaitCountdown("the application is quiet", Stage.QUIET_LIMIT, () -> Stage.QUIET.minus(silence()));
+        return Polling.askEvery(
+                BETWEEN_CHECKS,
                 "the missing effects have come",
                 ACTION_LIMIT,
                 check,
                 findings -> findings.isEmpty()
                         || !findings.stream().allMatch(finding -> finding.name().equals(CauseCheck.MISSING))
-                        || Polling.await(
-                                "the application is silent", BETWEEN_CHECKS, () -> hasWaitedEnough.test(this)));
+                        || hasWaitedEnough.test(this));
     }
 }

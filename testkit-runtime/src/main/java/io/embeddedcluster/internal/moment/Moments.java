@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.Production;
 import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.Comparator;
@@ -139,6 +140,7 @@ public final class Moments implements AutoCloseable {
         progressCount.incrementAndGet();
         longestGapNanos.accumulateAndGet(sinceProgress().toNanos(), Math::max);
         progressNanos = System.nanoTime();
+        Wakeups.raise();
     }
 
     /** Each listener sees each occurrence, so that all of them count alike. */

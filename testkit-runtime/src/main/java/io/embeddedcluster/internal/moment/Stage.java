@@ -9,6 +9,10 @@ import io.embeddedcluster.internal.hazard.Scene;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 
@@ -32,16 +36,16 @@ final class Stage implements Scene {
     private final Moments moments;
     private final Occurrence occurrence;
     private final String fault;
-    private final BooleanSupplier hasTestEnded;
+    private final CompletableFuture<?> endOfTest;
     private final long progressBefore;
     private final HeldRequests held = new HeldRequests();
     private final CountDownLatch released = new CountDownLatch(1);
 
-    Stage(Moments moments, Occurrence occurrence, String fault, BooleanSupplier hasTestEnded) {
+    Stage(Moments moments, Occurrence occurrence, String fault, CompletableFuture<?> endOfTest) {
         this.moments = moments;
         this.occurrence = occurrence;
         this.fault = fault;
-        this.hasTestEnded = hasTestEnded;
+        this.endOfTest = endOfTest;
         this.progressBefore = moments.progressCount();
     }
 
@@ -64,12 +68,11 @@ final class Stage implements Scene {
 
     /** Waits for some seconds until the servers have recovered, and this many members and sessions are back. */
     void awaitRecovery(int population) {
-        await(
-                RECOVERY_LIMIT,
-                () -> moments.members().stream()
-                                .allMatch(member -> member.target().hasRecovered())
-                        && population() >= population
-                        && isCalm());
+        await(RECOVERY_LIMIT, new AllOf(this::haveServersRecovered, () -> population() >= population, this::isCalm));
+    }
+
+    private boolean haveServersRecovered() {
+        return moments.members().stream().allMatch(member -> member.target().hasRecovered());
     }
 
     /** Waits until the timers of the client libraries have let them catch up with the fault. */
@@ -114,12 +117,12 @@ final class Stage implements Scene {
 
     @Override
     public void sleep(Duration time) {
-        await(time, () -> false);
+        Polling.awaitAny(fault, time, endOfTest);
     }
 
     @Override
     public void await(Duration limit, BooleanSupplier condition) {
-        Polling.await(fault, limit, () -> hasTestEnded.getAsBoolean() || condition.getAsBoolean());
+        Polling.await(fault, limit, () -> endOfTest.isDone() || condition.getAsBoolean());
     }
 
     @Override
@@ -134,9 +137,31 @@ final class Stage implements Scene {
 
     private void awaitQuiet(BooleanSupplier isEnough) {
         await(RECOVERY_LIMIT, this::isCalm);
-        await(QUIET, isEnough);
-        await(
-                QUIET_LIMIT,
-                () -> isEnough.getAsBoolean() || moments.sinceProgress().compareTo(QUIET) >= 0);
+        long calmNanos = System.nanoTime();
+        Polling.awaitCountdown(fault, QUIET.plus(QUIET_LIMIT), () -> {
+            Duration quiet =
+                    Collections.min(List.of(moments.sinceProgress(), Duration.ofNanos(System.nanoTime() - calmNanos)));
+            return endOfTest.isDone() || isEnough.getAsBoolean() ? Duration.ZERO : QUIET.minus(quiet);
+        });
+    }
+
+    /** Each condition costs questions to an event loop. So the others are asked only when the condition that was false last has become true. */
+    private static final class AllOf implements BooleanSupplier {
+        private final List<BooleanSupplier> conditions;
+        private Optional<BooleanSupplier> unmet = Optional.empty();
+
+        AllOf(BooleanSupplier... conditions) {
+            this.conditions = List.of(conditions);
+        }
+
+        @Override
+        public boolean getAsBoolean() {
+            if (unmet.isEmpty() || unmet.get().getAsBoolean()) {
+                unmet = conditions.stream()
+                        .filter(condition -> !condition.getAsBoolean())
+                        .findFirst();
+            }
+            return unmet.isEmpty();
+        }
     }
 }

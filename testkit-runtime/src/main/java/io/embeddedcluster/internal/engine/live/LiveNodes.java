@@ -175,7 +175,7 @@ public final class LiveNodes implements AutoCloseable {
      */
     public boolean await(String what, Duration limit, BooleanSupplier condition) {
         int known = isUp ? defects().size() : 0;
-        return Polling.await(what, limit, () -> {
+        BooleanSupplier checked = () -> {
             if (isClosed()) {
                 throw new EngineException("waited until " + what + ", but the cluster was closed");
             }
@@ -183,7 +183,8 @@ public final class LiveNodes implements AutoCloseable {
                 throw new EngineException("waited until " + what + ", but a node failed: " + defect, defect);
             });
             return condition.getAsBoolean();
-        });
+        };
+        return isUp ? Polling.await(what, limit, checked) : Polling.awaitEagerly(what, limit, checked);
     }
 
     /** {@return the seed of all random numbers of this cluster} */

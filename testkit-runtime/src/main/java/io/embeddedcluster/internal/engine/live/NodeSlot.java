@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.host.live.ServerCertificate;
 import io.embeddedcluster.internal.host.live.Slowdown;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
+import io.embeddedcluster.internal.journal.Wakeups;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -299,12 +300,16 @@ public final class NodeSlot<P extends NodeProgram> {
      */
     public void shutdown() {
         CountDownLatch done = new CountDownLatch(1);
+        Runnable finish = () -> {
+            done.countDown();
+            Wakeups.raise();
+        };
         P ending = onLoop("shut down " + name(), () -> {
             require(state == State.RUNNING, "is " + state.name().toLowerCase(Locale.ROOT));
             journal.accept("shutdown");
             P present = program();
-            whenDown = done::countDown;
-            present.shutdown(done::countDown);
+            whenDown = finish;
+            present.shutdown(finish);
             return present;
         });
         try {
