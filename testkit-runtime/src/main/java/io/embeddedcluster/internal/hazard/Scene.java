@@ -24,6 +24,9 @@ public interface Scene {
     /** Waits for some time. */
     void sleep(Duration time);
 
+    /** As {@link #sleep}, but ends early if the server reports that the connection of the held response has ended. */
+    void sleepWhileConnected(Duration time);
+
     /** Waits for a condition, but not longer than the limit. */
     void await(Duration limit, BooleanSupplier condition);
 

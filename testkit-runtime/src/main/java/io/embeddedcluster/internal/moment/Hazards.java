@@ -99,8 +99,8 @@ final class Hazards {
                 Hazard.after("late-answer", 7, "{node} answered half a second late", REQUESTS)
                         .does(scene -> scene.sleep(LATE))
                         .with(LEAVES_NO_TRACE, SPARES_INPUT),
-                Hazard.after("very-late-answer", 6, "{node} answered five seconds late", REQUESTS)
-                        .does(scene -> scene.sleep(VERY_LATE))
+                Hazard.after("very-late-answer", 6, "{node} did not answer within five seconds", REQUESTS)
+                        .does(scene -> scene.sleepWhileConnected(VERY_LATE))
                         .with(LEAVES_NO_TRACE, SPARES_INPUT));
     }
 

@@ -38,7 +38,8 @@ final class Stage implements Scene {
     private final String fault;
     private final CompletableFuture<?> endOfTest;
     private final long progressBefore;
-    private final HeldRequests held = new HeldRequests();
+    private final CompletableFuture<Boolean> disconnect = new CompletableFuture<>();
+    private final HeldRequests held = new HeldRequests(() -> disconnect.complete(true));
     private final CountDownLatch released = new CountDownLatch(1);
 
     Stage(Moments moments, Occurrence occurrence, String fault, CompletableFuture<?> endOfTest) {
@@ -118,6 +119,11 @@ final class Stage implements Scene {
     @Override
     public void sleep(Duration time) {
         Polling.awaitAny(fault, time, endOfTest);
+    }
+
+    @Override
+    public void sleepWhileConnected(Duration time) {
+        Polling.awaitAny(fault, time, endOfTest, disconnect);
     }
 
     @Override

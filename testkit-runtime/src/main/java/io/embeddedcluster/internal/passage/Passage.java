@@ -65,6 +65,12 @@ public abstract class Passage {
      */
     protected void stop(boolean isForEver) {}
 
+    /**
+     * Runs the task when the connection ends during a hold, or at once if it has ended. A fault can then release a response early. So a server may
+     * override this method only if it serves no more requests of a connection that has ended.
+     */
+    protected void onDisconnect(Runnable task) {}
+
     /** Continues after a delay or a hold. */
     protected void goOn() {
         pass();
@@ -91,6 +97,7 @@ public abstract class Passage {
         @Override
         public void hold(HeldRequests until) {
             stop(false);
+            onDisconnect(until::abandon);
             until.hold(() -> host.execute(Passage.this::goOn));
         }
 

@@ -42,6 +42,7 @@ final class LinkConversation {
     private Optional<EdgeRequest> unanswered = Optional.empty();
     private @Nullable JoinedStreams joined;
     private @Nullable Stream client;
+    private Runnable whenClientLeaves = () -> {};
 
     LinkConversation(Host host, String peer) {
         this.host = host;
@@ -109,6 +110,9 @@ final class LinkConversation {
         @Override
         protected void whenEnded(Runnable passing) {
             inOrder(passing);
+            if (isOfClient) {
+                whenClientLeaves.run();
+            }
         }
 
         private void inOrder(Runnable event) {
@@ -138,6 +142,17 @@ final class LinkConversation {
             protected void stop(boolean isForEver) {
                 isLost = isForEver;
                 isHeld = !isForEver;
+            }
+
+            /** A held request still reaches the service after its client has left. */
+            @Override
+            protected void onDisconnect(Runnable task) {
+                if (!isOfClient) {
+                    whenClientLeaves = task;
+                    if (!Objects.requireNonNull(client).isOpen()) {
+                        task.run();
+                    }
+                }
             }
 
             @Override

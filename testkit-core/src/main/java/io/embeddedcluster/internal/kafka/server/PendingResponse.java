@@ -12,6 +12,7 @@ final class PendingResponse implements ConnectionState {
     private final KafkaConnection connection;
     private @Nullable Runnable replacement;
     private @Nullable Runnable whenAbandoned;
+    private @Nullable Runnable whenAbandonedAtEdge;
     private @Nullable Runnable nextRequestTask;
     private @Nullable Runnable whenSent;
     private @Nullable String endReason;
@@ -89,6 +90,14 @@ final class PendingResponse implements ConnectionState {
         whenAbandoned = task;
     }
 
+    /** As {@link #onAbandoned}, for a fault that holds the response. It does not replace the task of the handler. */
+    void onAbandonedAtEdge(Runnable task) {
+        whenAbandonedAtEdge = task;
+        if (connection.hasEnded()) {
+            task.run();
+        }
+    }
+
     /**
      * Runs the task if the client sends its next request without waiting for this response. The client then wants the response now, with
      * the data that exists. On a real broker the next request waits, so a consumer that closes waits there until its fetch is over.
@@ -111,6 +120,9 @@ final class PendingResponse implements ConnectionState {
     public void onClosed() {
         if (whenAbandoned != null) {
             whenAbandoned.run();
+        }
+        if (whenAbandonedAtEdge != null) {
+            whenAbandonedAtEdge.run();
         }
     }
 }

@@ -43,6 +43,11 @@ final class RequestPassage extends Passage {
     }
 
     @Override
+    protected void onDisconnect(Runnable task) {
+        pending.onAbandonedAtEdge(task);
+    }
+
+    @Override
     protected void refuse(String error) {
         request.sendError(ErrorCode.valueOf(error));
     }

@@ -55,6 +55,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
     private final ConnectionObserver observer;
     private final long acceptedMillis;
     private ConnectionState state = new ConnectionState.New();
+    private Runnable whenDisconnected = () -> {};
     private long lastActiveNanos;
     private boolean tooManyRequests;
     private boolean slowReader;
@@ -340,6 +341,15 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         state = new ConnectionState.Closed(session());
         connections.remove(this);
         observer.closed();
+        whenDisconnected.run();
+    }
+
+    /** Runs the task after the connection has ended, in place of an earlier task. */
+    void onDisconnect(Runnable task) {
+        whenDisconnected = task;
+        if (isClosed()) {
+            task.run();
+        }
     }
 
     boolean isClosed() {

@@ -22,6 +22,11 @@ abstract class ClientPassage extends Passage {
     }
 
     @Override
+    protected final void onDisconnect(Runnable task) {
+        client.onDisconnect(task);
+    }
+
+    @Override
     protected final void reset() {
         client.reset();
     }

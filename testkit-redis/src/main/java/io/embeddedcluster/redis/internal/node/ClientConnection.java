@@ -73,6 +73,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     /** Whether a fault holds back the present request or its reply. */
     private boolean isDisturbed;
 
+    private Runnable whenDisconnected = () -> {};
+
     /** Whether the client has read too slowly, so that it gets nothing more. */
     private boolean isDropped;
 
@@ -383,6 +385,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (recorder != null) {
             recorder.closed();
         }
+        whenDisconnected.run();
     }
 
     private void close(String reason) {
@@ -417,6 +420,14 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         @Override
         protected void stop(boolean isForEver) {
             isDisturbed = true;
+        }
+
+        @Override
+        protected void onDisconnect(Runnable task) {
+            whenDisconnected = task;
+            if (!stream.isOpen()) {
+                task.run();
+            }
         }
 
         @Override
