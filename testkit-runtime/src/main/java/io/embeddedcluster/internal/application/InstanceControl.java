@@ -34,8 +34,11 @@ final class InstanceControl implements NodeControl {
     private final LiveNodes live;
     private final NodeSlot<InstanceNode> slot;
 
-    /** The starts whose threads may still run. Their ports must not lead anywhere again. */
+    /** The starts whose {@code close()} has not returned. */
     private final List<Life> ending = new CopyOnWriteArrayList<>();
+
+    /** The starts whose threads may still run, as those of a client that was never closed. Their ports must not lead anywhere again. */
+    private final List<Life> retired = new ArrayList<>();
 
     private final List<Runnable> endsOfWatches = new ArrayList<>();
 
@@ -143,7 +146,8 @@ final class InstanceControl implements NodeControl {
     }
 
     private List<Door> doors() {
-        List<Integer> taken = ending.stream()
+        retired.removeIf(earlier -> !ending.contains(earlier) && !earlier.hasThreads());
+        List<Integer> taken = retired.stream()
                 .flatMap(earlier -> earlier.ports().values().stream())
                 .collect(Collectors.toCollection(ArrayList::new));
         List<Door> doors = new ArrayList<>();
@@ -183,6 +187,7 @@ final class InstanceControl implements NodeControl {
         endsOfWatches.clear();
         engine.callers().forget(last);
         ending.add(last);
+        retired.add(last);
         engine.inBackground(name(), () -> {
             if (last.force()) {
                 ending.remove(last);
