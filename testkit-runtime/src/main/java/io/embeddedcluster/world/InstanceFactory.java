@@ -8,7 +8,8 @@ public interface InstanceFactory {
      * Starts the instance, and returns at once. The instance does its work on threads that it starts itself.
      *
      * @param instance has the addresses for this start; the clients of the instance must use no other addresses
-     * @return ends the instance in order
+     * @return ends the instance in order, and closes all its clients. After a kill, the testkit interrupts {@code close()} if it waits, and then calls it
+     *     again if the instance still has threads
      */
     AutoCloseable start(Instance instance) throws Exception;
 }

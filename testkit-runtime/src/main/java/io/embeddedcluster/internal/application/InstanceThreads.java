@@ -17,6 +17,17 @@ final class InstanceThreads extends ThreadGroup {
     /** These threads serve the whole JVM. Logback's writer ends at an interrupt, and all threads that log would then wait for ever. */
     private static final List<String> SHARED = List.of("embedded-cluster", "AsyncAppender-Worker");
 
+    /**
+     * The I/O threads of kafka-clients and JeroMQ end only when their client is closed. They never clear an interrupt, so their selector would return at
+     * once for ever.
+     */
+    private static final List<String> SPINNING_AFTER_INTERRUPT = List.of(
+            "kafka-producer-network-thread",
+            "kafka-admin-client-thread",
+            "consumer_background_thread",
+            "iothread-",
+            "reaper-");
+
     /** The JVM can keep a group for ever, so this field must not keep the world after the end of the instance. */
     private volatile @Nullable BiConsumer<Thread, Throwable> whenDied;
 
@@ -37,10 +48,14 @@ final class InstanceThreads extends ThreadGroup {
                         result.completeExceptionally(problem);
                     }
                 },
-                getName() + "-" + what);
+                nameOf(what));
         thread.setDaemon(true);
         thread.start();
         return result;
+    }
+
+    private String nameOf(String task) {
+        return getName() + "-" + task;
     }
 
     /** From now on, the death of a thread is no failure, because the instance ends. */
@@ -70,11 +85,32 @@ final class InstanceThreads extends ThreadGroup {
         return Arrays.stream(threads, 0, enumerate(threads));
     }
 
-    /** Interrupts the threads, except the shared threads that the instance happened to start. */
-    void interruptOwn() {
-        threads()
-                .filter(thread -> !(thread instanceof ForkJoinWorkerThread)
-                        && SHARED.stream().noneMatch(thread.getName()::startsWith))
+    /** Interrupts the threads of a task of {@link #run}. Returns whether the task has a thread. */
+    boolean interruptTask(String task) {
+        List<Thread> ofTask = threads()
+                .filter(thread -> thread.getName().equals(nameOf(task)))
+                .toList();
+        ofTask.forEach(Thread::interrupt);
+        return !ofTask.isEmpty();
+    }
+
+    /** Interrupts the instance's own threads, except the threads of one task, and the threads that an interrupt only harms. */
+    void interruptBeside(String task) {
+        ownBeside(task)
+                .filter(thread -> SPINNING_AFTER_INTERRUPT.stream().noneMatch(thread.getName()::startsWith))
                 .forEach(Thread::interrupt);
+    }
+
+    /** {@return whether the instance has an own thread that does not run this task} */
+    boolean hasThreadBeside(String task) {
+        return ownBeside(task).findAny().isPresent();
+    }
+
+    /** Leaves out the shared threads that the instance happened to start. */
+    private Stream<Thread> ownBeside(String task) {
+        return threads()
+                .filter(thread -> !(thread instanceof ForkJoinWorkerThread)
+                        && SHARED.stream().noneMatch(thread.getName()::startsWith)
+                        && !thread.getName().equals(nameOf(task)));
     }
 }

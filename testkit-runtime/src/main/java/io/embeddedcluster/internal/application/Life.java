@@ -19,6 +19,14 @@ final class Life {
 
     private static final Duration BETWEEN_INTERRUPTS = Duration.ofMillis(20);
 
+    /** The other threads get so many interrupts for each interrupt of {@code close()}, which usually waits for them before it closes the clients. */
+    private static final int INTERRUPTS_BEFORE_CLOSE = 5;
+
+    /** Each client that waits for its servers can cost one call of {@code close()}. */
+    private static final int MOST_CLOSE_CALLS = 5;
+
+    private static final String CLOSE = "close";
+
     /** How long the threads of an instance may ignore interrupts. */
     static final Duration FORCE_LIMIT = Duration.ofSeconds(10);
 
@@ -84,13 +92,17 @@ final class Life {
     synchronized CompletableFuture<?> close() {
         threads.ignoreDeaths();
         if (closed == null) {
-            closed = started.exceptionally(notStarted -> () -> {})
-                    .thenCompose(application -> threads.run("close", () -> {
-                        application.close();
-                        return true;
-                    }));
+            closed = callClose();
         }
         return closed;
+    }
+
+    private CompletableFuture<?> callClose() {
+        return started.exceptionally(notStarted -> () -> {})
+                .thenCompose(application -> threads.run(CLOSE, () -> {
+                    application.close();
+                    return true;
+                }));
     }
 
     /** Stops all effects at once. */
@@ -126,13 +138,33 @@ final class Life {
         return threads.activeCount() > 0;
     }
 
-    /** Closes the application, and interrupts its threads meanwhile. Returns whether {@code close()} has returned in time. */
+    /**
+     * Closes the application, and interrupts its threads meanwhile. An interrupt can end {@code close()} before it has closed all clients. If threads
+     * are left then, this method calls {@code close()} again. Returns whether the first call has returned in time.
+     */
     boolean force() {
-        CompletableFuture<?> closing = close();
-        return Polling.await(threads.getName() + " has ended", FORCE_LIMIT, () -> {
-            boolean isDone = Polling.await(threads.getName() + " has ended", BETWEEN_INTERRUPTS, closing::isDone);
-            threads.interruptOwn();
-            return isDone;
-        });
+        long deadlineNanos = System.nanoTime() + FORCE_LIMIT.toNanos();
+        CompletableFuture<?> first = close();
+        boolean isCutShort = interruptUntilDone(first, deadlineNanos);
+        for (int count = 1; isCutShort && count < MOST_CLOSE_CALLS && threads.hasThreadBeside(CLOSE); count++) {
+            isCutShort = interruptUntilDone(callClose(), deadlineNanos);
+        }
+        return first.isDone();
+    }
+
+    /** {@return whether the call of {@code close()} has ended, and was interrupted before} */
+    private boolean interruptUntilDone(CompletableFuture<?> closing, long deadlineNanos) {
+        boolean wasInterrupted = false;
+        for (int round = 1; deadlineNanos - System.nanoTime() > 0; round++) {
+            boolean isDone = Polling.awaitAny(threads.getName() + " has ended", BETWEEN_INTERRUPTS, closing);
+            threads.interruptBeside(CLOSE);
+            if (isDone) {
+                return wasInterrupted;
+            }
+            if (round % INTERRUPTS_BEFORE_CLOSE == 0) {
+                wasInterrupted |= threads.interruptTask(CLOSE);
+            }
+        }
+        return false;
     }
 }

@@ -18,7 +18,7 @@ class InstanceThreadsTest {
                 .toList();
         threads.forEach(Thread::start);
 
-        group.interruptOwn();
+        group.interruptBeside("close");
 
         end.release(threads.size());
         for (Thread thread : threads) {
