@@ -855,10 +855,11 @@
       </modules>
     </profile>
     <profile>
-      <!-- The class paths of those that testkit-benchmarks measures. -->
+      <!-- The class paths and the applications that testkit-benchmarks measures. -->
       <id>benchmark</id>
       <modules>
         <module>verification/testkit-benchmarks/peers</module>
+        <module>verification/testkit-benchmarks/applications</module>
       </modules>
     </profile>
     <profile>

@@ -20,14 +20,13 @@ import java.util.concurrent.FutureTask;
  * gets the medians if all rows and peers are measured. Otherwise they are printed.
  *
  * <p>System properties, all optional: {@code benchmark.rows} and {@code benchmark.peers} contain names, separated by commas.
- * {@code benchmark.rounds} is at least 1, and by default 9, or 21 for JMS. {@code benchmark.classes} is a class path that comes before the testkit's jar.
+ * {@code benchmark.rounds} is at least 1, and by default {@link Table#roundCount()}.
+ * {@code benchmark.classes} is a class path that comes before the testkit's jar.
  * {@code benchmark.tables} selects whole {@linkplain Table tables}, which the README gets if no other property is set.
  */
 public final class Benchmark {
 
     private static final String TABLES = "benchmark.tables";
-    private static final String DEFAULT_ROUNDS = "9";
-    private static final String MANY_ROUNDS = "21";
 
     /** If a peer has spent this time on a row, it gets no further round. A slow row already repeats its work within one JVM. */
     private static final Duration ENOUGH = Duration.ofSeconds(12);
@@ -36,12 +35,14 @@ public final class Benchmark {
     private static final Duration STAGGER = Duration.ofSeconds(8);
 
     private final FreshJvm jvm;
+    private final UserTests userTests;
     private final Table table;
     private final Results results = new Results();
     private final Map<Cell, Duration> spent = new ConcurrentHashMap<>();
 
-    private Benchmark(FreshJvm jvm, Table table) {
+    private Benchmark(FreshJvm jvm, UserTests userTests, Table table) {
         this.jvm = jvm;
+        this.userTests = userTests;
         this.table = table;
     }
 
@@ -60,8 +61,9 @@ public final class Benchmark {
         List<Peer> peers = selected("benchmark.peers", Peer.values());
         List<Table> tables = selected(TABLES, Table.values());
         FreshJvm jvm = new FreshJvm(module.resolve("peers/target"), classes());
+        UserTests userTests = new UserTests(module.toAbsolutePath(), newerClasses());
         for (Table table : tables) {
-            Benchmark benchmark = new Benchmark(jvm, table);
+            Benchmark benchmark = new Benchmark(jvm, userTests, table);
             for (int round = 0; round < rounds(table); round++) {
                 benchmark.measureRound(rows, peers);
             }
@@ -110,7 +112,7 @@ public final class Benchmark {
     private void measure(Row row, Peer peer) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         try {
-            for (Figure figure : jvm.measure(row, peer)) {
+            for (Figure figure : row.isUserTest() ? userTests.measure(row, peer) : jvm.measure(row, peer)) {
                 results.add(row, peer, figure);
                 System.err.println(row + ", " + peer + ": " + figure.title() + ": " + figure.value() + " "
                         + figure.unit().symbol());
@@ -144,7 +146,7 @@ public final class Benchmark {
     }
 
     private static int rounds(Table table) {
-        String rounds = System.getProperty("benchmark.rounds", table.needsManyJvms() ? MANY_ROUNDS : DEFAULT_ROUNDS);
+        String rounds = System.getProperty("benchmark.rounds", Integer.toString(table.roundCount()));
         if (!rounds.matches("[1-9]\\d{0,3}")) {
             throw new IllegalArgumentException("benchmark.rounds is " + rounds + ", but has to be 1 to 9999");
         }
@@ -154,8 +156,12 @@ public final class Benchmark {
     /** The classes of this program, after the classes that are newer than the jar of the testkit. */
     private static String classes() {
         String program = System.getProperty("java.class.path");
-        String newer = System.getProperty("benchmark.classes", "");
+        String newer = newerClasses();
         return newer.isEmpty() ? program : newer + File.pathSeparator + program;
+    }
+
+    private static String newerClasses() {
+        return System.getProperty("benchmark.classes", "");
     }
 
     private record Cell(Row row, Peer peer) {}

@@ -11,19 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Measures one row with one peer in a new JVM, which has the class path of this peer. */
 final class FreshJvm {
 
     /** Three real Kafka brokers write 6 GB in the longest row. */
     private static final Duration LIMIT = Duration.ofMinutes(6);
-
-    private static final int SHOWN_LINES = 20;
 
     private final Path peers;
     private final String classes;
@@ -45,14 +40,12 @@ final class FreshJvm {
      * @throws IllegalStateException with the end of the output, if the JVM fails or takes too long
      */
     List<Figure> measure(Row row, Peer peer) throws IOException, InterruptedException {
-        Path directory = Files.createTempDirectory("benchmark");
-        try {
-            Path output = directory.resolve("output.txt");
+        try (WorkFolder folder = WorkFolder.create()) {
             List<String> command = new ArrayList<>();
             command.add(Java.PROGRAM);
             command.addAll(row.jvmOptions());
             command.addAll(List.of(
-                    "-Djava.io.tmpdir=" + directory,
+                    "-Djava.io.tmpdir=" + folder.path(),
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                     "-Drocketmq.namesrv.domain=127.0.0.1",
                     "-classpath",
@@ -60,23 +53,10 @@ final class FreshJvm {
                     FreshJvm.class.getName(),
                     row.name(),
                     peer.name()));
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-            boolean ended = process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly().waitFor();
-            List<String> lines = Files.readAllLines(output);
-            if (!ended || process.exitValue() != 0) {
-                List<String> last = lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size());
-                throw new IllegalStateException(
-                        (ended ? "failed:\n" : "took longer than " + LIMIT.toMinutes() + " minutes:\n")
-                                + String.join("\n", last));
-            }
-            return lines.stream().map(Figure::parse).flatMap(Optional::stream).toList();
-        } finally {
-            delete(directory);
+            return folder.run(new ProcessBuilder(command), LIMIT).stream()
+                    .map(Figure::parse)
+                    .flatMap(Optional::stream)
+                    .toList();
         }
     }
 
@@ -92,13 +72,5 @@ final class FreshJvm {
         }
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
         Runtime.getRuntime().halt(status); // also ends the servers and clients in this JVM
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -53,7 +53,12 @@ final class MarkdownTable {
         }
         OptionalDouble ratio = line.ratio(peer);
         String shown = shown(line, value.getAsDouble());
-        return ratio.isEmpty() ? shown : shown + " (" + number(ratio.getAsDouble()) + "×)";
+        return ratio.isEmpty() ? shown : shown + " (" + factor(peer, ratio.getAsDouble()) + "×)";
+    }
+
+    /** Beside an earlier release, a few percent matter. */
+    private static String factor(Peer peer, double ratio) {
+        return peer == Peer.RELEASE && ratio < 10 ? String.format(Locale.ROOT, "%.2f", ratio) : number(ratio);
     }
 
     /** {@return the value with its unit} */

@@ -14,6 +14,7 @@ enum Table {
     SHARE,
     REDIS,
     RABBITMQ,
+    EXPLORE,
     RESULTS;
 
     /** {@return the table that shows this measurement} */
@@ -23,6 +24,9 @@ enum Table {
         }
         if (row == Row.EXPLORED_RUN) {
             return EXPLORATION;
+        }
+        if (row.isUserTest()) {
+            return EXPLORE;
         }
         if (row == Row.SHARE_GROUP_JOIN || row == Row.ACKNOWLEDGING) {
             return SHARE;
@@ -37,7 +41,16 @@ enum Table {
 
     /** {@return whether both sides run the same server, so that the difference of the sides is as small as the noise of a few JVMs} */
     boolean needsManyJvms() {
-        return this == JMS;
+        return this == JMS || this == EXPLORE;
+    }
+
+    /** {@return the number of rounds, unless an option names another number} */
+    int roundCount() {
+        return switch (this) {
+            case EXPLORE -> 41; // to show a difference of a few percent
+            case JMS -> 21;
+            default -> 9;
+        };
     }
 
     /** {@return the name in the option and in the markers of the page} */

@@ -6,6 +6,8 @@ import java.util.Locale;
 /** The peers, in the order of the columns. In each group of peers with the same size, the testkit comes first. */
 public enum Peer {
     TESTKIT("testkit, 3 + 3", "testkit", Size.THREE_BROKERS),
+    /** The testkit before it had workers. It runs only tests as users write them, because its internal classes differ. */
+    RELEASE("testkit at " + Peer.RELEASE_COMMIT + ", 3 + 3", "testkit", Size.THREE_BROKERS),
     KAFKA("Kafka 4.4, 3 + 3", "kafka", Size.THREE_BROKERS),
     /** The engine {@code kafka} of the testkit. Only its start is measured, because the rest is Kafka itself. */
     PROCESSES("Kafka 4.4 in processes, 3 + 3", "processes", Size.THREE_BROKERS),
@@ -31,6 +33,9 @@ public enum Peer {
     CLASSIC_ALONE("ActiveMQ Classic alone", "activemq", Size.CLASSIC),
     ROCKETMQ("testkit, 1 + 1", "testkit-rocketmq", Size.ROCKETMQ),
     ROCKETMQ_PROCESSES("RocketMQ 5.5 in 2 processes", "rocketmq", Size.ROCKETMQ);
+
+    /** The commit of {@link #RELEASE}. */
+    public static final String RELEASE_COMMIT = "9808890d";
 
     /** The protocol of the clients. */
     public enum Protocol {
@@ -140,6 +145,7 @@ public enum Peer {
     public Servers start() throws Exception {
         return switch (this) {
             case TESTKIT -> Testkit.start("embedded", 3, 3);
+            case RELEASE -> throw new UnsupportedOperationException(this + " starts only in a JUnit test");
             case KAFKA -> KafkaTestKit.start(3, 3);
             case PROCESSES -> Testkit.start("kafka", 3, 3);
             case TESTKIT_ONE -> Testkit.start("embedded", 1, 1);

@@ -36,6 +36,9 @@ public enum Row {
     RATES_TLS,
     HISTORY,
     EXPLORED_RUN,
+    EXPLORE_SERVICE,
+    EXPLORE_SPRING,
+    FIRST_RECORD_JUNIT,
     ROUND_TRIP,
     ROUND_TRIP_AMONG_1000,
     GROUP_JOIN,
@@ -65,6 +68,9 @@ public enum Row {
 
     /** {@return whether this row can be measured with these servers} */
     public boolean isFor(Peer peer) {
+        if (peer == Peer.RELEASE) {
+            return isUserTest();
+        }
         if (peer == Peer.PROCESSES) {
             return this == START;
         }
@@ -82,7 +88,8 @@ public enum Row {
             case CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
             // With JMS, these rows would take two minutes to measure the same broker twice.
             case IDLE, FOOTPRINT -> !peer.hasProcesses() && size.protocol() != Peer.Protocol.JMS;
-            case PROGRAM, HISTORY, EXPLORED_RUN -> peer == Peer.TESTKIT;
+            case PROGRAM, HISTORY, EXPLORED_RUN, EXPLORE_SERVICE, EXPLORE_SPRING, FIRST_RECORD_JUNIT ->
+                peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
             case FIRST_RECORD,
@@ -110,9 +117,24 @@ public enum Row {
         };
     }
 
+    /** {@return whether this row runs a JUnit test of the folder {@code applications}, instead of {@link #measure}} */
+    public boolean isUserTest() {
+        return isExploration() || this == FIRST_RECORD_JUNIT;
+    }
+
+    /** {@return whether this row runs all cases of an exploration, which can take minutes} */
+    public boolean isExploration() {
+        return this == EXPLORE_SERVICE || this == EXPLORE_SPRING;
+    }
+
     /** {@return whether another round would give nearly the same figures} */
     public boolean isSteady() {
-        return this == CLASS_PATH || this == LOG_LINES || this == KEPT_HEAP || this == ALLOCATION || this == CLUSTERS;
+        return isExploration()
+                || this == CLASS_PATH
+                || this == LOG_LINES
+                || this == KEPT_HEAP
+                || this == ALLOCATION
+                || this == CLUSTERS;
     }
 
     /** {@return whether the JVM of this row hardly uses a processor, so that other such JVMs may run at the same time} */
@@ -158,6 +180,8 @@ public enum Row {
             case RATES_TLS -> new Rates(1_024, 100_000, Transport.TLS);
             case HISTORY -> new HistoryCost();
             case EXPLORED_RUN -> new ExploredRun();
+            case EXPLORE_SERVICE, EXPLORE_SPRING, FIRST_RECORD_JUNIT ->
+                throw new UnsupportedOperationException(this + " is a JUnit test");
             case ROUND_TRIP -> new RoundTrip(0);
             case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
             case GROUP_JOIN -> new GroupJoin();

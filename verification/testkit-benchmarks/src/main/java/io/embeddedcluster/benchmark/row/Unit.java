@@ -2,6 +2,7 @@ package io.embeddedcluster.benchmark.row;
 
 /** The unit of a figure, and whether a higher value is better. */
 public enum Unit {
+    SECONDS("s", false),
     MILLIS("ms", false),
     MICROS("µs", false),
     BYTES("B", false),

@@ -1,0 +1,119 @@
+package io.embeddedcluster.benchmark;
+
+import io.embeddedcluster.benchmark.peer.Peer;
+import io.embeddedcluster.benchmark.row.Figure;
+import io.embeddedcluster.benchmark.row.Java;
+import io.embeddedcluster.benchmark.row.Row;
+import io.embeddedcluster.benchmark.row.Unit;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures a JUnit test of the folder {@code applications} in a new JVM, with today's testkit or with the {@link Release}. */
+final class UserTests {
+
+    private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final String FIRST_RECORD = "first record after ms: ";
+
+    private final Path module;
+    private final String newerClasses;
+
+    /**
+     * Finds the tests.
+     *
+     * @param module the absolute path of this module
+     * @param newerClasses a class path that comes before the jars of today's testkit; can be empty
+     */
+    UserTests(Path module, String newerClasses) {
+        this.module = module;
+        this.newerClasses = newerClasses;
+    }
+
+    /**
+     * Runs the test of a row, and returns its figures.
+     *
+     * @throws IllegalStateException if the test fails, takes too long, or leaves a case untried
+     */
+    List<Figure> measure(Row row, Peer peer) throws IOException, InterruptedException {
+        return switch (row) {
+            case EXPLORE_SERVICE ->
+                run(peer, "plain", "com.example.invoicing.InvoiceServiceTest").exploration("a service");
+            case EXPLORE_SPRING -> {
+                Run run = run(peer, "spring", "com.example.payments.PaymentListenerTest");
+                List<Figure> figures = new ArrayList<>(run.exploration("a Spring test with a database"));
+                figures.add(new Figure(
+                        "lines that this green test prints",
+                        Unit.COUNT,
+                        run.output().size()));
+                yield figures;
+            }
+            case FIRST_RECORD_JUNIT ->
+                List.of(run(peer, "plain", "com.example.invoicing.FirstRecordTest")
+                        .firstRecord());
+            default -> throw new IllegalArgumentException(row + " is no JUnit test");
+        };
+    }
+
+    private Run run(Peer peer, String application, String test) throws IOException, InterruptedException {
+        ProcessBuilder command = new ProcessBuilder(
+                Java.PROGRAM,
+                "-cp",
+                classPath(peer, application),
+                "org.junit.platform.console.ConsoleLauncher",
+                "execute",
+                "--disable-banner",
+                "--details=none",
+                "--fail-if-no-tests",
+                "--select-class=" + test);
+        try (WorkFolder folder = WorkFolder.create()) {
+            Path target = Files.createDirectory(folder.path().resolve("target"));
+            long begin = System.nanoTime();
+            List<String> output = folder.run(command.directory(folder.path().toFile()), LIMIT);
+            Duration time = Duration.ofNanos(System.nanoTime() - begin);
+            return new Run(time, output, ExplorationFile.readAll(target));
+        }
+    }
+
+    private String classPath(Peer peer, String application) throws IOException, InterruptedException {
+        Path target = module.resolve("applications").resolve(application).resolve("target");
+        List<String> jars =
+                List.of(Files.readString(target.resolve("class-path.txt")).split(File.pathSeparator, -1));
+        List<String> all = new ArrayList<>(List.of(target.resolve("classes").toString()));
+        if (peer == Peer.TESTKIT && !newerClasses.isEmpty()) {
+            for (String entry : newerClasses.split(File.pathSeparator, -1)) {
+                all.add(Path.of(entry).toAbsolutePath().toString());
+            }
+        }
+        all.addAll(peer == Peer.RELEASE ? Release.build(module).replaceTestkitIn(jars) : jars);
+        return String.join(File.pathSeparator, all);
+    }
+
+    private record Run(Duration time, List<String> output, List<ExplorationFile> files) {
+
+        List<Figure> exploration(String subject) {
+            if (files.size() != 1) {
+                throw new IllegalStateException("files of explorations: " + files.size() + " (expected: 1)");
+            }
+            double millis = (double) time.toMillis();
+            int caseCount = files.get(0).completedCaseCount();
+            return List.of(
+                    new Figure("all cases of " + subject, Unit.SECONDS, millis / 1000),
+                    new Figure("number of cases of " + subject, Unit.COUNT, caseCount),
+                    new Figure("time per case of " + subject, Unit.MILLIS, millis / caseCount));
+        }
+
+        Figure firstRecord() {
+            String millis = output.stream()
+                    .filter(line -> line.startsWith(FIRST_RECORD))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("no line begins with '" + FIRST_RECORD + "'"))
+                    .substring(FIRST_RECORD.length());
+            return new Figure(
+                    "JVM start to first consumed record of a plain test", Unit.MILLIS, Long.parseLong(millis));
+        }
+    }
+}
