@@ -37,6 +37,7 @@
   <!-- The profiles "checked" and "all" add the others. -->
   <modules>
     <module>build-support/testkit-codegen</module>
+    <module>testkit-agent</module>
     <module>testkit-runtime</module>
     <module>testkit-core</module>
   </modules>

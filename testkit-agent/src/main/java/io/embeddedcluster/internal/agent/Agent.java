@@ -1,0 +1,50 @@
+package io.embeddedcluster.internal.agent;
+
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.util.Map;
+import java.util.Set;
+
+/** Installs the agent, and takes the orders of the worker, which calls these methods by reflection. Threading: any thread. */
+public final class Agent {
+
+    private static final Timekeeper TIMEKEEPER = new Timekeeper();
+
+    private Agent() {}
+
+    /** The JVM calls this method before {@code main}. The clock does not jump until {@link #skip} allows it. */
+    public static void premain(String options, Instrumentation jvm) throws UnmodifiableClassException {
+        Set<Module> agent = Set.of(Agent.class.getModule());
+        jvm.redefineModule(
+                Object.class.getModule(),
+                agent,
+                Map.of(),
+                Map.of("java.lang", agent, "java.io", agent, "sun.nio.ch", agent),
+                Set.of(),
+                Map.of());
+        JdkInternals.link();
+        Waiter.register(Thread.currentThread());
+        TIMEKEEPER.start();
+        new Rewriter(TIMEKEEPER).install(jvm);
+    }
+
+    /** Allows or forbids jumps of the clock. */
+    public static void skip(boolean isAllowed) {
+        TIMEKEEPER.allow(isAllowed);
+    }
+
+    /** Lets the clock jump whatever the present thread does. The waits of this thread then last their real time. */
+    public static void ignoreThisThread() {
+        Waiter.forget(Thread.currentThread());
+    }
+
+    /** {@return what has kept the clock from jumping since the last call, or an empty text} */
+    public static String takeObstacle() {
+        return TIMEKEEPER.takeObstacle();
+    }
+
+    /** {@return whether a server in another process has answered since the last call} */
+    public static boolean takeUseOfOtherProcess() {
+        return Endpoint.takeUseOfOtherProcess();
+    }
+}

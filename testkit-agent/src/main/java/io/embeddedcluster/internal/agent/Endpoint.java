@@ -1,0 +1,145 @@
+package io.embeddedcluster.internal.agent;
+
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One socket of this JVM. If the other end is in this JVM too, the counts of both ends show the bytes that are on their way. Otherwise the other
+ * process owes an answer from each write until the next read.
+ *
+ * <p>Threading: any thread.
+ */
+final class Endpoint {
+
+    /** After bytes from another process, the rest of its answer gets this real time to come. */
+    private static final long REST_OF_ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** By the number of the descriptor. */
+    private static final Map<Integer, Endpoint> OPEN = new ConcurrentHashMap<>();
+
+    /** The ends whose other end has not come yet, by the ports of the connection. */
+    private static final Map<Integer, Endpoint> SINGLE = new HashMap<>();
+
+    private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
+
+    volatile boolean isBlocking = true;
+
+    private final FileDescriptor descriptor;
+    private final AtomicLong readBytes = new AtomicLong();
+    private final AtomicLong writtenBytes = new AtomicLong();
+    private volatile @Nullable Endpoint peer;
+    private volatile int ports;
+    private volatile boolean isClient;
+    private volatile boolean isClosed;
+    private volatile boolean isAnswerDue;
+    private volatile long lastReadRealNanos = System.nanoTime() - REST_OF_ANSWER_NANOS;
+
+    private Endpoint(FileDescriptor descriptor) {
+        this.descriptor = descriptor;
+    }
+
+    static Endpoint of(FileDescriptor descriptor) {
+        Endpoint known = find(descriptor);
+        if (known != null && known.descriptor.equals(descriptor)) {
+            return known;
+        }
+        Endpoint made = new Endpoint(descriptor);
+        OPEN.put(JdkInternals.number(descriptor), made);
+        return made;
+    }
+
+    private static @Nullable Endpoint find(FileDescriptor descriptor) {
+        return OPEN.get(JdkInternals.number(descriptor));
+    }
+
+    /** {@return whether a socket has one of these events, or will have it without any thread's help} */
+    static boolean hasInput(FileDescriptor descriptor, int events) {
+        Endpoint known = find(descriptor);
+        if (known != null
+                && (((events & JdkInternals.READABLE) != 0 && known.isInputOnItsWay())
+                        || ((events & ~JdkInternals.READABLE) != 0 && known.isRoomOnItsWay()))) {
+            return true;
+        }
+        try {
+            return JdkInternals.poll(descriptor, events, 0) != 0;
+        } catch (IOException isClosed) {
+            return true;
+        }
+    }
+
+    private boolean isInputOnItsWay() {
+        Endpoint other = peer;
+        return other != null && (other.isClosed || other.writtenBytes.get() > readBytes.get());
+    }
+
+    /** The operating system frees the buffer of a writer only with the acknowledgement, which it can delay in real time. */
+    private boolean isRoomOnItsWay() {
+        Endpoint other = peer;
+        return other == null || other.readBytes.get() >= writtenBytes.get();
+    }
+
+    /** {@return whether the socket is the client of a server in another process} */
+    static boolean leadsToOtherProcess(FileDescriptor descriptor) {
+        Endpoint known = find(descriptor);
+        return known != null && known.isClient && known.peer == null;
+    }
+
+    static boolean doesOtherProcessOweAnswer() {
+        long nowNanos = System.nanoTime();
+        for (Endpoint end : OPEN.values()) {
+            if (end.peer == null && (end.isAnswerDue || nowNanos - end.lastReadRealNanos < REST_OF_ANSWER_NANOS)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static boolean takeUseOfOtherProcess() {
+        return HAS_USED_OTHER_PROCESS.getAndSet(false);
+    }
+
+    /** Finds the other end. Either end can come first, because a server can accept before the call of its client has returned. */
+    void join(int clientPort, int serverPort, boolean isOfClient) {
+        synchronized (SINGLE) {
+            ports = clientPort << Short.SIZE | serverPort;
+            isClient = isOfClient;
+            isAnswerDue = isOfClient;
+            Endpoint other = SINGLE.remove(ports);
+            if (other == null || other.isClient == isClient) {
+                SINGLE.put(ports, this);
+            } else {
+                peer = other;
+                other.peer = this;
+            }
+        }
+    }
+
+    void addWritten(long byteCount) {
+        writtenBytes.addAndGet(byteCount);
+        isAnswerDue = true;
+    }
+
+    void addRead(long byteCount) {
+        readBytes.addAndGet(byteCount);
+        if (peer == null) {
+            lastReadRealNanos = System.nanoTime();
+            isAnswerDue = false;
+            HAS_USED_OTHER_PROCESS.compareAndSet(false, isClient);
+        }
+    }
+
+    void close() {
+        isClosed = true;
+        OPEN.remove(JdkInternals.number(descriptor), this);
+        synchronized (SINGLE) {
+            SINGLE.remove(ports, this);
+        }
+    }
+}

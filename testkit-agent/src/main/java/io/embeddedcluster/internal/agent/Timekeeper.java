@@ -1,0 +1,96 @@
+package io.embeddedcluster.internal.agent;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+
+/** The thread that moves the clock to the next deadline whenever all other threads wait. Threading: any thread can call the methods. */
+final class Timekeeper {
+
+    /** Jumps come in series. So for some looks after a jump, the timekeeper looks again as soon as the busy thread waits. */
+    private static final int EAGER_LOOKS = 24;
+
+    private static final long BETWEEN_EAGER_LOOKS_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long BETWEEN_LOOKS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long WITHOUT_JUMPS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** The timekeeper looks for the reason if the clock has not jumped for this real time. */
+    private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Thread thread = new Thread(this::run, "embedded-cluster-timekeeper");
+    private final AtomicReference<String> obstacle = new AtomicReference<>("");
+    private final UnseenWaits unseenWaits = new UnseenWaits();
+    private volatile String defect = "";
+    private volatile boolean isAllowed;
+    private int eagerCount;
+    private long calmSinceRealNanos = System.nanoTime();
+
+    void start() {
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    void allow(boolean jumps) {
+        isAllowed = jumps;
+        LockSupport.unpark(thread);
+    }
+
+    /** Ends all jumps for good. */
+    void giveUp(String reason) {
+        defect = reason;
+    }
+
+    String takeObstacle() {
+        return defect.isEmpty() ? obstacle.getAndSet("") : defect;
+    }
+
+    private void run() {
+        while (true) {
+            try {
+                LockSupport.parkNanos(look());
+            } catch (RuntimeException | LinkageError problem) {
+                giveUp("the agent has failed with " + problem);
+                LockSupport.parkNanos(WITHOUT_JUMPS_NANOS);
+            }
+            // An application can interrupt all threads of the JVM.
+            boolean unusedInterrupted = Thread.interrupted();
+        }
+    }
+
+    /** {@return the real time until the next look} */
+    private long look() {
+        Standstill standstill = new Standstill();
+        if (!isAllowed || !defect.isEmpty()) {
+            beginCalm();
+            return WITHOUT_JUMPS_NANOS;
+        }
+        if (standstill.lastsUntilDeadline() && isAllowed) {
+            SkippingClock.jumpTo(standstill.deadlineNanos());
+            eagerCount = EAGER_LOOKS;
+            beginCalm();
+            return 0;
+        }
+        if (System.nanoTime() - calmSinceRealNanos > LONG_NANOS) {
+            findObstacle();
+            beginCalm();
+        }
+        if (eagerCount == 0) {
+            return BETWEEN_LOOKS_NANOS;
+        }
+        eagerCount--;
+        standstill.busyThread().ifPresent(busy -> busy.observe(thread));
+        return standstill.isOutdated() ? 0 : BETWEEN_EAGER_LOOKS_NANOS;
+    }
+
+    private void beginCalm() {
+        calmSinceRealNanos = System.nanoTime();
+    }
+
+    private void findObstacle() {
+        if (ChildProcesses.isAnyRunning()) {
+            obstacle.set("a child process has run");
+        } else {
+            unseenWaits.look().ifPresent(obstacle::set);
+        }
+    }
+}
