@@ -35,7 +35,7 @@ class AsynchronousSendCountsAsSent extends Entry {
             });
         });
         world.application("shipper", 1, instance -> Clients.shipper(instance, instance.guard("shipped", shipped::add)));
-        world.await().until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+        world.await().atMost(Clients.PATIENCE).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
     }
 
     private record Receipt(CompletableFuture<Boolean> isConfirmed) implements SendCallback {

@@ -49,7 +49,7 @@ class CheckOfTransactionKnowsNothing extends Entry {
                             == LocalTransactionState.COMMIT_MESSAGE);
         });
         world.application("shipper", 1, instance -> Clients.shipper(instance, instance.guard("shipped", shipped::add)));
-        world.await().until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+        world.await().atMost(Clients.PATIENCE).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
     }
 
     private record Saving(Consumer<String> save, Function<String, LocalTransactionState> check)

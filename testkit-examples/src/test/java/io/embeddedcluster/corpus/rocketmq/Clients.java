@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.embeddedcluster.corpus.Worker;
 import io.embeddedcluster.world.Instance;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.apache.rocketmq.client.ClientConfig;
@@ -17,15 +18,16 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 
-/** The clients of the applications. They ask for routes and send heartbeats more often than by default, as the manual advises. */
+/** The clients of the applications. They have the default timers. */
 final class Clients {
+
+    /** Two timers of half a minute can follow one another, until a client has a new route and its queues. */
+    static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private Clients() {}
 
     static <C extends ClientConfig> C of(Instance instance, C client) {
         client.setNamesrvAddr(instance.properties().getProperty("rocketmq.namesrv.addr"));
-        client.setPollNameServerInterval(200);
-        client.setHeartbeatBrokerInterval(500);
         return client;
     }
 

@@ -32,7 +32,7 @@ class QueueHasOnlyOneReader extends Entry {
                         shipped.add(order);
                     }
                 })));
-        world.await().until("all orders are shipped", () -> shipped.count() >= ORDERS.size());
+        world.await().atMost(Clients.PATIENCE).until("all orders are shipped", () -> shipped.count() >= ORDERS.size());
         shipped.check().happenedOnceFor("orders");
     }
 }

@@ -34,6 +34,7 @@ class SendStatusIsIgnored extends Entry {
                     order -> producer.send(order).getSendStatus() == SendStatus.SEND_OK || isWrong);
         });
         world.await()
+                .atMost(Clients.PATIENCE)
                 .until("all orders are stored", () -> rocket.messages("orders").containsAll(ORDERS));
     }
 }
