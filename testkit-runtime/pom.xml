@@ -94,6 +94,23 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>${project.basedir}/src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+          <include>NOTICE</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}/testkit-agent/target/bundle</directory>
+        <targetPath>io/embeddedcluster/internal/worker</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -104,13 +121,18 @@
         <artifactId>exec-maven-plugin</artifactId>
       </plugin>
       <plugin>
-        <!-- Never runs here. Its dependency alone makes the reactor build the module with the build steps first. -->
+        <!-- Never runs here. Its dependencies alone make the reactor build the build steps and the agent first. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <dependencies>
           <dependency>
             <groupId>io.embeddedcluster</groupId>
             <artifactId>testkit-codegen</artifactId>
+            <version>${project.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>io.embeddedcluster</groupId>
+            <artifactId>testkit-agent</artifactId>
             <version>${project.version}</version>
           </dependency>
         </dependencies>

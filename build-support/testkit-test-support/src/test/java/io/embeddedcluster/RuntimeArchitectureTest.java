@@ -29,6 +29,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.junit",
             ".internal.junit.cluster",
             ".internal.command",
+            ".internal.worker",
             ".internal.explore",
             ".internal.world",
             ".internal.moment",
@@ -88,6 +89,7 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.command",
                         "..internal.junit..",
                         "..internal.explore",
+                        "..internal.worker",
                         "..internal.world",
                         "..internal.moment",
                         "..internal.application")

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Judges the sums of the {@link Ledger} after {@link CorpusTest} has run. With {@code -Dcorpus.rewrite}, it writes them into the page of the benchmark. */
+/** Judges the sums of the {@link Ledger} after the other tests of the corpus have run. With {@code -Dcorpus.rewrite}, it writes them into the page of the benchmark. */
 @Tag("soak")
 class CorpusFiguresTest {
 
     private static final Path PAGE = Path.of("..", "verification", "testkit-benchmarks", "README.md");
     private static final int QUICK_SECONDS = 10;
 
-    private final List<Class<?>> entries = CorpusTest.entries();
+    private final List<Class<?>> entries = Corpus.entries();
 
     private List<List<String>> measured(Measure measure, List<Class<?>> some) {
         return some.stream()
@@ -39,6 +39,10 @@ class CorpusFiguresTest {
 
     private static boolean isFound(List<String> seconds) {
         return !seconds.contains("no");
+    }
+
+    private static boolean isQuick(List<String> seconds) {
+        return isFound(seconds) && Integer.parseInt(seconds.get(0)) < QUICK_SECONDS;
     }
 
     private static boolean isUsual(List<String> tries) {
@@ -64,10 +68,7 @@ class CorpusFiguresTest {
                 + Runtime.getRuntime().availableProcessors()
                 + " cores.\n\n| | Kafka, ZooKeeper and Redis | Tries of each | Other systems and share groups | Tries of each |\n|---|--:|--:|--:|--:|\n"
                 + row("a default `@ExploreTest` finds the bug", Measure.FIND, CorpusFiguresTest::isFound)
-                + row(
-                        "it does so within " + QUICK_SECONDS + " s",
-                        Measure.FIND,
-                        seconds -> isFound(seconds) && Integer.parseInt(seconds.get(0)) < QUICK_SECONDS)
+                + row("it does so within " + QUICK_SECONDS + " s", Measure.FIND, CorpusFiguresTest::isQuick)
                 + row("a default `@ChaosTest` fails", Measure.CHAOS_FAILS, CorpusFiguresTest::isUsual)
                 + row("the corrected twin always passes", Measure.TWIN_PASSES, tries -> !tries.contains("no"))
                 + row("the printed code fails in 90 % of its runs", Measure.CODE_FAILS, CorpusFiguresTest::isUsual)
@@ -89,6 +90,9 @@ class CorpusFiguresTest {
                                     Matcher.quoteReplacement(table)));
         }
 
+        assertThat(count(Measure.FIND, CorpusFiguresTest::isQuick) * 10)
+                .as(table)
+                .isGreaterThanOrEqualTo(entries.size() * 8L);
         long foundCount = count(Measure.FIND, CorpusFiguresTest::isFound);
         assertThat(foundCount * 10).as(table).isGreaterThanOrEqualTo(entries.size() * 9L);
         assertThat(count(Measure.CODE_FAILS, CorpusFiguresTest::isUsual) * 10)

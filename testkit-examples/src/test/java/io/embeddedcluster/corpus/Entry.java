@@ -3,11 +3,8 @@ package io.embeddedcluster.corpus;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.TestWatcher;
 
 /** One mistake: an application with its corrected twin, and the test that a user would write who does not know the mistake. */
 @ExtendWith({Entry.Setup.class, PlainRun.class, DefaultChaos.class})
@@ -26,9 +23,8 @@ public abstract class Entry {
         Thread.sleep(millis);
     }
 
-    /** Selects the variant, and ends an exploration at its first find. */
-    static final class Setup implements BeforeEachCallback, ExecutionCondition, TestWatcher {
-        private volatile boolean hasFailed;
+    /** Selects the variant. */
+    static final class Setup implements BeforeEachCallback {
 
         @Override
         public void beforeEach(ExtensionContext context) {
@@ -36,18 +32,6 @@ public abstract class Entry {
                                     VARIANT, Variant::valueOf)
                             .orElse(Variant.CORRECT)
                     == Variant.WRONG;
-        }
-
-        @Override
-        public void testFailed(ExtensionContext context, Throwable cause) {
-            hasFailed = true;
-        }
-
-        @Override
-        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return hasFailed
-                    ? ConditionEvaluationResult.disabled("one find is enough")
-                    : ConditionEvaluationResult.enabled("no find yet");
         }
     }
 }

@@ -2,6 +2,8 @@ package io.embeddedcluster.corpus;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.support.ExplorationFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,12 +15,19 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /** How one execution of an entry has ended. */
 record Outcome(EngineExecutionResults results) {
 
+    /** @param parameters of a {@link PlainRun} or a {@link DefaultChaos}, which replace the first run in this JVM; empty for an exploration */
     static Outcome of(Class<?> entry, Variant variant, Map<String, String> parameters) {
-        return new Outcome(EngineTestKit.engine("junit-jupiter")
-                .configurationParameter(Entry.VARIANT, variant.name())
-                .configurationParameters(parameters)
-                .selectors(selectClass(entry))
-                .execute());
+        // An application and its twin would share their Spring context.
+        synchronized (entry) {
+            return new Outcome(EngineTestKit.engine("junit-jupiter")
+                    .configurationParameter(Entry.VARIANT, variant.name())
+                    .configurationParameter(ExplorationSpec.FIRST_FIND, "true")
+                    .configurationParameters(parameters)
+                    .configurationParameters(
+                            parameters.isEmpty() ? Map.of() : Map.of("embeddedcluster.explore.workers", "0"))
+                    .selectors(selectClass(ExplorationFiles.forget(entry)))
+                    .execute());
+        }
     }
 
     List<Throwable> failures() {

@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
@@ -28,12 +29,12 @@ class ExploredBackoffTest {
     @Test
     void senderThatTriesAgainAfterFiveSecondsIsNoFind() {
         EngineExecutionResults results = EngineTestKit.engine("junit-jupiter")
-                .selectors(selectClass(BackoffTestCase.class))
+                .selectors(selectClass(ExplorationFiles.forget(BackoffTestCase.class)))
                 .execute();
 
         assertThat(results.allEvents().failed().list()).isEmpty();
-        assertThat(results.testEvents().succeeded().list())
-                .anyMatch(event -> event.getTestDescriptor().getDisplayName().contains("refuse-records"));
+        assertThat(results.containerEvents().reportingEntryPublished().list().toString())
+                .contains("  passed: refuse-records [1]");
     }
 
     @EmbeddedCluster(topics = {@Topic(name = "carts"), @Topic(name = "orders")})

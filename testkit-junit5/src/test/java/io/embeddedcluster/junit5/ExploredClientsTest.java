@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,7 @@ class ExploredClientsTest {
 
     private static String summary(Class<?> testCase) {
         return EngineTestKit.engine("junit-jupiter")
-                .selectors(selectClass(testCase))
+                .selectors(selectClass(ExplorationFiles.forget(testCase)))
                 .execute()
                 .containerEvents()
                 .reportingEntryPublished()

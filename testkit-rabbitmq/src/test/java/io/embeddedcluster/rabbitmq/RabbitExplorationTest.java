@@ -9,6 +9,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
@@ -32,7 +33,7 @@ class RabbitExplorationTest {
 
     private static EngineExecutionResults run(Class<?> testCase) {
         return EngineTestKit.engine("junit-jupiter")
-                .selectors(selectClass(testCase))
+                .selectors(selectClass(ExplorationFiles.forget(testCase)))
                 .execute();
     }
 

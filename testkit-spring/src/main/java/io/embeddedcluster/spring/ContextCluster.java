@@ -1,6 +1,8 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.cache.DefaultCacheAwareContextLoaderDelegate;
@@ -15,6 +17,21 @@ import org.springframework.test.context.support.DefaultTestContext;
  */
 record ContextCluster(StoredCluster<?> stored, MergedContextConfiguration configuration) implements AutoCloseable {
 
+    private static final Set<StoredCluster<?>> RUNNING = ConcurrentHashMap.newKeySet();
+
+    /** The test classes whose contexts the testkit has closed since the last start of a context. */
+    private static final Set<Class<?>> CLOSED = ConcurrentHashMap.newKeySet();
+
+    ContextCluster {
+        RUNNING.add(stored);
+        CLOSED.clear();
+    }
+
+    /** {@return false if the context of a test class certainly does not run} Spring cannot say this without starting the context. */
+    static boolean mayRun(Class<?> testClass) {
+        return !RUNNING.isEmpty() && !CLOSED.contains(testClass);
+    }
+
     /**
      * Keeps the application running while test classes use other contexts. Otherwise Spring 7 would pause the application, and its
      * listeners would leave their groups. If a test has killed the group coordinator, such a listener remains a member. When the listener
@@ -27,12 +44,14 @@ record ContextCluster(StoredCluster<?> stored, MergedContextConfiguration config
     }
 
     /** Closes the context with its clusters, as {@code @DirtiesContext} does. */
-    void closeContext() {
+    void closeContext(Class<?> testClass) {
         new DefaultCacheAwareContextLoaderDelegate().closeContext(configuration, HierarchyMode.EXHAUSTIVE);
+        CLOSED.add(testClass);
     }
 
     @Override
     public void close() {
+        RUNNING.remove(stored);
         stored.close();
     }
 }

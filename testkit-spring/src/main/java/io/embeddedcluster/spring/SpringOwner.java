@@ -103,9 +103,11 @@ abstract class SpringOwner implements ClusterOwner {
 
     @Override
     public final void replace(ExtensionContext test, long seed) {
-        ClusterBeans.find(SpringExtension.getApplicationContext(test), system())
-                .orElseThrow()
-                .closeContext();
+        if (ContextCluster.mayRun(test.getRequiredTestClass())) {
+            ClusterBeans.find(SpringExtension.getApplicationContext(test), system())
+                    .orElseThrow()
+                    .closeContext(test.getRequiredTestClass());
+        }
         WorldCustomizer.useSeedOnce(seed);
     }
 

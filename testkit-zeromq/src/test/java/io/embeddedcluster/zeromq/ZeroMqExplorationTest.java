@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
@@ -41,7 +42,7 @@ class ZeroMqExplorationTest {
 
         static Outcome of(Class<?> testCase) {
             return new Outcome(EngineTestKit.engine("junit-jupiter")
-                    .selectors(selectClass(testCase))
+                    .selectors(selectClass(ExplorationFiles.forget(testCase)))
                     .execute());
         }
 

@@ -11,9 +11,9 @@ import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.RequestFaults;
-import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.RequestRole;
 import io.embeddedcluster.internal.moment.Census;
+import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
@@ -261,16 +261,17 @@ public abstract class SystemContract<C extends RunningCluster> {
             try (census) {
                 cluster.await().until("the cluster confirms a value", () -> client.append("first"));
             }
-            Census.Moment append = census.sharedWith(census).stream()
+            MomentCounts counts = census.counts();
+            MomentCounts.Moment append = counts.sharedWith(counts).stream()
                     .filter(moment ->
                             moment.role() != RequestRole.READS && (hasServers() || moment.role() == RequestRole.SENDS))
                     .findFirst()
                     .orElseThrow();
 
             assertThat(append.hazards())
-                    .map(Hazard::name)
+                    .map(MomentCounts.Option::name)
                     .contains("lose-answer", "lose-request", hasServers() ? "restart-server" : "outage");
-            for (Hazard hazard : append.hazards()) {
+            for (MomentCounts.Option hazard : append.hazards()) {
                 try (Fault fault = world.faults().at(append.name()).inject(hazard.name())) {
                     cluster.await().until(hazard.name() + " has fired", () -> {
                         client.append("first");

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.World;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,7 +62,7 @@ class ExploredSpringTest {
         EngineExecutionResults results = EngineTestKit.engine("junit-jupiter")
                 .configurationParameter("embeddedcluster.explore", "true")
                 .configurationParameter("embeddedcluster.explore.seconds", "1")
-                .selectors(selectClass(CounterTestCase.class))
+                .selectors(selectClass(ExplorationFiles.forget(CounterTestCase.class)))
                 .execute();
 
         results.allEvents().assertStatistics(events -> events.failed(0));
@@ -74,7 +75,8 @@ class ExploredSpringTest {
                 .contains(
                         "CounterTestCase#counts: ",
                         " passed\n",
-                        "\nFETCH of topic orders by client consumer-counting-#\n");
-        assertThat(CONTEXT_COUNT).hasValueGreaterThanOrEqualTo(4);
+                        "\nFETCH of topic orders by client consumer-counting-#\n")
+                .doesNotContain("The cases run");
+        assertThat(CONTEXT_COUNT).as("contexts outside of the workers").hasValue(1);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.support.ExplorationFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +28,16 @@ final class Explorations {
     private Explorations() {}
 
     static EngineExecutionResults run(Class<?> testCase, String... settings) {
-        EngineTestKit.Builder builder = EngineTestKit.engine("junit-jupiter").selectors(selectClass(testCase));
+        EngineTestKit.Builder builder =
+                EngineTestKit.engine("junit-jupiter").selectors(selectClass(ExplorationFiles.forget(testCase)));
         Stream.of(settings)
                 .map(setting -> setting.split("=", 2))
                 .forEach(setting -> builder.configurationParameter(setting[0], setting[1]));
         return builder.execute();
+    }
+
+    static boolean isWorker() {
+        return System.getProperty("sun.java.command").endsWith(".WorkerMain");
     }
 
     static List<Throwable> failures(EngineExecutionResults results) {

@@ -59,7 +59,7 @@ class ExploreTestTest {
                         failure -> assertThat(failure.getMessage().lines())
                                 .satisfiesExactly(
                                         line -> assertThat(line)
-                                                .startsWith("[count] expected: \"1\" but was: \"2\". Found in run 3"),
+                                                .startsWith("[count] expected: \"1\" but was: \"2\". Found in run "),
                                         line -> assertThat(line)
                                                 .isEqualTo(
                                                         "Fault: just after INCR of key count (call 1), the answer of redis-1 was lost with its connection."),
@@ -157,6 +157,7 @@ class ExploreTestTest {
     @Test
     void correctApplicationWithRandomKeysPassesAndShardsDivideItsCases() throws IOException {
         EngineExecutionResults whole = run(RandomKeyTestCase.class);
+        List<String> all = cases(whole);
         List<String> parts = new ArrayList<>(cases(run(RandomKeyTestCase.class, "embeddedcluster.explore.shard=1/2")));
         parts.addAll(cases(run(RandomKeyTestCase.class, "embeddedcluster.explore.shard=2/2")));
 
@@ -164,7 +165,7 @@ class ExploreTestTest {
         assertThat(summary(whole))
                 .contains("\nSADD\n  passed: lose-answer [1]")
                 .doesNotContain("not reached", "not tried");
-        assertThat(parts).containsExactlyInAnyOrderElementsOf(cases(whole));
+        assertThat(parts).containsExactlyInAnyOrderElementsOf(all);
     }
 
     @EmbeddedRedis(cluster = false)
@@ -181,6 +182,7 @@ class ExploreTestTest {
         String prefix = "junit.jupiter.execution.parallel.";
         EngineExecutionResults results = run(
                 ParallelTestCase.class,
+                "embeddedcluster.explore.workers=0",
                 prefix + "enabled=true",
                 prefix + "config.strategy=fixed",
                 prefix + "config.fixed.parallelism=3");
@@ -367,10 +369,6 @@ class ExploreTestTest {
                 .singleElement()
                 .asString()
                 .contains("seconds: soon (expected: ");
-        assertThat(failures(run(HoldingTestCase.class)))
-                .singleElement()
-                .asString()
-                .contains("a static field or a @BeforeAll method has the cluster");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -420,17 +418,6 @@ class ExploreTestTest {
     static class MisspeltTestCase {
         @ExploreTest(except = "meteor")
         void test(RedisCluster redis) {
-            counts(redis);
-        }
-    }
-
-    @EmbeddedRedis(cluster = false)
-    static class HoldingTestCase {
-        @RedisResource
-        private static RedisCluster redis;
-
-        @ExploreTest
-        void test() {
             counts(redis);
         }
     }

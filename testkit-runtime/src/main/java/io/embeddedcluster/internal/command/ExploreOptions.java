@@ -3,9 +3,11 @@ package io.embeddedcluster.internal.command;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.EarlierResults;
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
-import io.embeddedcluster.internal.explore.Explored;
+import io.embeddedcluster.internal.explore.PlanException;
+import io.embeddedcluster.internal.explore.ResultFiles;
 import io.embeddedcluster.internal.moment.Ambush;
 import io.embeddedcluster.internal.report.FileName;
 import io.embeddedcluster.world.World;
@@ -65,8 +67,8 @@ public final class ExploreOptions {
             paramLabel = "<n>",
             scope = ScopeType.INHERIT,
             description =
-                    "How many runs can work at the same time, 1 by default. The runs must share no file and no port.")
-    private int parallelism = 1;
+                    "How many runs can work at the same time. By default, runs overlap if two runs without faults pass side by side, and if there is no link.")
+    private @Nullable Integer parallelism;
 
     @Option(
             names = "--results",
@@ -107,17 +109,22 @@ public final class ExploreOptions {
             throw new IllegalArgumentException(
                     "there is no test (expected: its command at the end, as in: explore -- npm test)");
         }
-        if (parallelism < 1 || parallelism > MOST_PARALLEL) {
+        if (parallelism != null && (parallelism < 1 || parallelism > MOST_PARALLEL)) {
             throw new IllegalArgumentException(
                     "--parallel: " + parallelism + " (expected: 1 to " + MOST_PARALLEL + ")");
         }
         return ExplorationSpec.of(
                 String.join(" ", command),
-                key -> Optional.ofNullable(key.equals(ExplorationSpec.SECONDS) ? seconds : shard)
+                key -> Optional.ofNullable(
+                                switch (key) {
+                                    case ExplorationSpec.SECONDS -> seconds;
+                                    case ExplorationSpec.SHARD -> shard;
+                                    default -> null;
+                                })
                         .or(() -> JvmSettings.value(key)),
                 ofWorld.seed,
                 except,
-                parallelism);
+                Objects.requireNonNullElse(parallelism, ofWorld.links.isEmpty() ? ExplorationSpec.CALIBRATED : 1));
     }
 
     private int explore(List<LaunchedSystem> systems, ExplorationSpec exploration, PrintWriter out) {
@@ -125,14 +132,25 @@ public final class ExploreOptions {
             throw new IllegalArgumentException("--results: " + results + " (expected: a folder, not a file)");
         }
         ProgramRuns runs = new ProgramRuns(systems, world -> new CommandTrial(world, ofWorld.links, command), out);
-        Optional<Explored> explored = Exploration.run(exploration, runs);
-        explored.ifPresent(result -> result.write(ending -> Files.createDirectories(results)
-                        .resolve(FileName.ofCommand(exploration.test()) + ending)
-                        .toAbsolutePath())
-                .lines()
-                .forEach(out::println));
-        out.flush();
-        return runs.hasFailed() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+        ResultFiles files = ending -> Files.createDirectories(results)
+                .resolve(FileName.ofCommand(exploration.test()) + ending)
+                .toAbsolutePath();
+        try {
+            new Exploration(
+                            exploration,
+                            runs,
+                            Optional.empty(),
+                            EarlierResults.read(files, exploration.shard()),
+                            out::println)
+                    .run()
+                    .ifPresent(result -> result.write(files).lines().forEach(out::println));
+            return runs.hasFailed() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+        } catch (PlanException refusal) {
+            out.println(refusal.getMessage());
+            return CommandLine.ExitCode.SOFTWARE;
+        } finally {
+            out.flush();
+        }
     }
 
     private int repeat(List<LaunchedSystem> systems, List<Ambush.Aim> aims) throws IOException, InterruptedException {

@@ -9,7 +9,6 @@ import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -27,10 +26,7 @@ public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps)
      */
     public boolean explore(Duration limit, long seed, PrintWriter out) {
         ProgramRuns runs = new ProgramRuns(List.of(system), launched -> new Execution(launched.world(), steps), out);
-        Exploration.summarize(
-                        new ExplorationSpec(name, limit, seed, List.of(), Shard.WHOLE, 1),
-                        (run, ofRun) ->
-                                runs.hasFailed() ? CompletableFuture.completedFuture(run) : runs.begin(run, ofRun))
+        Exploration.summarize(new ExplorationSpec(name, limit, seed, List.of(), Shard.WHOLE, 1, true), runs)
                 .filter(summary -> !runs.hasFailed())
                 .ifPresent(summary -> summary.text().lines().forEach(out::println));
         out.flush();

@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.Dismissal;
+import io.embeddedcluster.internal.explore.Outcome;
+import io.embeddedcluster.internal.explore.Result;
 import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.explore.Runner;
 import io.embeddedcluster.internal.explore.Trial;
@@ -39,10 +41,14 @@ final class ProgramRuns implements Runner {
     }
 
     @Override
-    public CompletableFuture<?> begin(Run run, long seed) {
+    public CompletableFuture<Outcome> begin(Run run, long seed) {
         String title = "run " + ++runCount + ", " + run.name() + ": ";
-        return CompletableFuture.runAsync(
-                () -> print(title + execute(run, seed)), work -> new Thread(work, "testkit-run").start());
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    print(title + execute(run, seed));
+                    return run.outcome();
+                },
+                work -> new Thread(work, "testkit-run").start());
     }
 
     private String execute(Run run, long seed) {
@@ -58,7 +64,7 @@ final class ProgramRuns implements Runner {
     private String outcome(Run run, Trial trial) {
         try {
             run.execute(trial);
-            return run.isReached() ? "passed" : "not reached";
+            return run.outcome().result() == Result.PASSED ? "passed" : "not reached";
         } catch (Dismissal dismissal) {
             return String.valueOf(dismissal.getMessage());
         } catch (Throwable failure) {

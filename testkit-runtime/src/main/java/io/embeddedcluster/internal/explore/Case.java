@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.moment.Ambush;
+import java.io.Serializable;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
  * @param position which occurrence of the moment gets the first fault: {@code middle}, {@code first} or {@code last}
  * @param aims one fault, or two faults at the same moment
  */
-record Case(String position, List<Ambush.Aim> aims) {
+record Case(String position, List<Ambush.Aim> aims) implements Serializable {
 
     String moment() {
         return aims.get(0).moment();

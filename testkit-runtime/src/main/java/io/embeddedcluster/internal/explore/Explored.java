@@ -11,29 +11,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The result of an exploration, with the page of a run without faults. */
 public final class Explored {
 
     private final Summary summary;
     private final byte[] page;
+    private final Map<String, AssertionError> findsOfWorkers;
+    private final Optional<Duration> timeInWorker;
 
-    /** Names the files of an exploration. */
-    @FunctionalInterface
-    public interface FileNames {
-
-        /** {@return a path with this ending, in a folder that exists} */
-        Path withEnding(String ending) throws IOException;
-    }
-
-    Explored(Summary summary, byte[] page) {
+    Explored(
+            Summary summary, byte[] page, Map<String, AssertionError> findsOfWorkers, Optional<Duration> timeInWorker) {
         this.summary = summary;
         this.page = page;
+        this.findsOfWorkers = findsOfWorkers;
+        this.timeInWorker = timeInWorker;
     }
 
     /** {@return the result for a test that could not be explored} */
     public static Explored notAtAll(ExplorationSpec spec, String obstacle) {
-        return new Explored(new Summary(spec.test(), spec.shard(), 0, Duration.ZERO, List.of(), obstacle), new byte[0]);
+        return new Explored(
+                new Summary(spec.test(), spec.shard(), 0, Duration.ZERO, List.of(), obstacle, List.of()),
+                new byte[0],
+                Map.of(),
+                Optional.empty());
     }
 
     static byte[] pageOf(String test, JoinedWorld world) {
@@ -51,20 +54,26 @@ public final class Explored {
         return summary;
     }
 
+    /** {@return by the name of the case, the failures that the caller must report, because their runs are too long to be shown in real time} */
+    public Map<String, AssertionError> findsOfWorkers() {
+        return findsOfWorkers;
+    }
+
+    /** {@return how long the test needs without faults, if only workers have run it so} */
+    public Optional<Duration> timeInWorker() {
+        return timeInWorker;
+    }
+
     /**
      * Writes the page and the file for tools.
      *
      * @return the summary with the paths of the files, or with the reason why they could not be written
      */
-    public String write(FileNames names) {
-        Shard shard = summary.shard();
-        String part = shard.equals(Shard.WHOLE) ? "" : "." + shard.number() + "-of-" + shard.count();
+    public String write(ResultFiles files) {
         try {
-            Path json = Files.writeString(names.withEnding(part + SummaryFile.ENDING), SummaryFile.json(summary));
+            Path json = Files.writeString(files.summary(summary.shard()), SummaryFile.json(summary));
             return summary.text()
-                    + (page.length == 0
-                            ? ""
-                            : "Page: " + writePage(names.withEnding(part + ".exploration.html")) + "\n")
+                    + (page.length == 0 ? "" : "Page: " + writePage(files.page(summary.shard())) + "\n")
                     + "File for tools: " + json;
         } catch (IOException e) {
             return summary.text() + "The files could not be written: " + e;

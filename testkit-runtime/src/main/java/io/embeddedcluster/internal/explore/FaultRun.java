@@ -4,6 +4,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceFailure;
+import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.moment.Ambush;
 import io.embeddedcluster.internal.moment.Outlook;
 import io.embeddedcluster.internal.moment.Trail;
@@ -14,48 +15,41 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** A run with the faults of one case. If it fails, it ends with a {@link Dismissal}, unless it confirms a failure. */
+/** A run with the faults of one case. If it fails, it ends with a {@link Dismissal}, unless it shows a find to the user. */
 final class FaultRun extends Run {
 
-    /** An application that works on and on after a fault never finishes either. */
-    private static final Duration LONGEST_RUN = Duration.ofMinutes(5);
+    private static final long serialVersionUID = 1L;
 
-    /**
-     * How the run has ended.
-     *
-     * @param text the first line of the failure, or empty
-     * @param symptom of a failure that can be a bug: what all equal failures have in common; otherwise empty
-     */
-    record End(Result result, String text, String symptom) {
+    /** A find whose run needs more time than this is not shown in real time. */
+    static final Duration LONGEST_SHOWN = Duration.ofMinutes(1);
 
-        End(Result result) {
-            this(result, "", "");
-        }
+    /** What a failure of the run means. */
+    enum Purpose {
+        /** A failure only raises a suspicion. */
+        SEARCH,
+        /** A failure with skipped time confirms the suspicion. It fails the test only if the run is too long for real time. */
+        CONFIRM,
+        /** A failure in real time confirms the suspicion, and fails the test. */
+        SHOW
     }
 
     private record Judged(Result result, Throwable failure) {}
 
     private final Case planned;
+    private final Purpose purpose;
+    private final Baselines baselines;
     private final Patience patience;
-    private final Optional<Function<Find, Throwable>> report;
-    private volatile End end = new End(Result.UNKNOWN);
+    private final Discovery discovery;
 
-    /** @param report makes the failure of the test; empty if this is the first try */
-    FaultRun(String name, Case planned, Patience patience, Optional<Function<Find, Throwable>> report) {
-        super(name);
+    /** @param discovery of the suspicion that this run is to confirm */
+    FaultRun(Case planned, Purpose purpose, Baselines baselines, Discovery discovery) {
+        super(planned.name() + (purpose == Purpose.SEARCH ? "" : ", again"));
         this.planned = planned;
-        this.patience = patience;
-        this.report = report;
-    }
-
-    Case planned() {
-        return planned;
-    }
-
-    End end() {
-        return end;
+        this.purpose = purpose;
+        this.baselines = baselines;
+        this.patience = Patience.of(purpose, baselines);
+        this.discovery = discovery;
     }
 
     @Override
@@ -64,8 +58,13 @@ final class FaultRun extends Run {
     }
 
     @Override
-    public boolean isReached() {
-        return end.result() != Result.NOT_REACHED;
+    public boolean showsFind() {
+        return purpose == Purpose.SHOW;
+    }
+
+    @Override
+    public Duration limit() {
+        return patience.ofWorker();
     }
 
     @Override
@@ -89,7 +88,7 @@ final class FaultRun extends Run {
                     judged.get().result(),
                     new Find(trial, planned, fired, trail, judged.get().failure()));
         }
-        end = new End(fired.size() < ambushes.size() ? Result.NOT_REACHED : Result.PASSED);
+        end(Outcome.of(fired.size() < ambushes.size() ? Result.NOT_REACHED : Result.PASSED, ""));
     }
 
     private static Result judge(Throwable failure, JoinedWorld world, Judge judge) {
@@ -127,7 +126,7 @@ final class FaultRun extends Run {
                 world.members().get(0).engine(),
                 () -> hasDeaths(world)
                         || isSilent(ambushes, outlook)
-                        || System.nanoTime() - beginNanos > LONGEST_RUN.toNanos());
+                        || System.nanoTime() - beginNanos > patience.ofRun().toNanos());
         try (watchdog) {
             trial.proceed();
             return Optional.empty();
@@ -179,17 +178,22 @@ final class FaultRun extends Run {
         Throwable failure = find.failure();
         String text = firstLine(Find.words(failure));
         if (result != Result.FOUND) {
-            end = new End(result, text, "");
+            end(Outcome.of(result, text));
             return new Dismissal(result.words + ": " + text);
         }
-        Optional<Throwable> reported = report.map(making -> making.apply(find));
-        end = new End(
-                result,
-                reported.map(made -> firstLine(String.valueOf(made.getMessage())))
-                        .orElse(text),
-                Judge.isStall(failure) ? "no progress" : find.trial().symptom(failure));
-        return reported.orElseGet(
-                () -> new Dismissal("this failure counts only if it is new, and comes again: " + text));
+        String symptom = Judge.isStall(failure) ? "no progress" : find.trial().symptom(failure);
+        boolean isTooLong = purpose == Purpose.CONFIRM && elapsed().compareTo(LONGEST_SHOWN) > 0;
+        if (purpose != Purpose.SHOW && !isTooLong) {
+            end(Outcome.found(text, symptom, false));
+            return new Dismissal("this failure counts only if it is new, and comes again: " + text);
+        }
+        Throwable report = find.report(discovery.words(realTime()), baselines);
+        if (isTooLong) {
+            report.addSuppressed(new Note("This run needs " + elapsed().toSeconds()
+                    + " s in real time. So the testkit reports it from a worker, which has skipped the idle time."));
+        }
+        end(Outcome.found(firstLine(String.valueOf(report.getMessage())), symptom, true));
+        return report;
     }
 
     private static String firstLine(String text) {
@@ -199,7 +203,9 @@ final class FaultRun extends Run {
     /** An application that a fault has hit can also fail while the test closes it. */
     @Override
     public Throwable afterFailedCleanup(Throwable failure) {
-        end = end.result() == Result.PASSED ? new End(Result.REACHED_THE_TEST, firstLine(failure.toString()), "") : end;
+        if (outcome().result() == Result.PASSED) {
+            end(Outcome.of(Result.REACHED_THE_TEST, firstLine(failure.toString())));
+        }
         return new Dismissal("the end of a run with faults has failed: " + failure);
     }
 }

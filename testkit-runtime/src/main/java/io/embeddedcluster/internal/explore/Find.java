@@ -30,19 +30,19 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
     /**
      * Returns the failure of the test: the consequence, the fault and the cause in three lines, and code that repeats it.
      *
-     * @param lessons of the two runs without faults
+     * @param baselines of the two runs without faults
      */
-    Throwable report(String when, List<QuietRun.Lesson> lessons) {
+    Throwable report(String when, Baselines baselines) {
         if (fired.isEmpty()) {
-            failure.addSuppressed(new Note(Exploration.FLAKY));
+            failure.addSuppressed(new Note(QuietRun.FLAKY));
             return failure;
         }
-        String[] parts = anomaly(lessons.get(0).sources())
+        String[] parts = anomaly(baselines.first().sources())
                 .map(story -> story.split(": ", 2))
                 .orElse(new String[] {consequence()});
         String cause = (parts.length > 1 ? Optional.of(parts[1]) : causeInHistory())
                 .map(this::withSteps)
-                .orElseGet(() -> causeInSteps(lessons));
+                .orElseGet(() -> causeInSteps(baselines));
         String faults = fired.stream().flatMap(fault -> fault.story().stream()).collect(Collectors.joining(". Then "));
         AssertionError report = new AssertionError(
                 parts[0] + ". Found in " + when + ".\nFault: " + faults + ".\nCause: " + cause + ".\n\n"
@@ -128,10 +128,8 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
                 .map(finding -> "the history shows that " + finding.story());
     }
 
-    private String causeInSteps(List<QuietRun.Lesson> lessons) {
-        OptionalInt usualCount = lessons.get(0)
-                .census()
-                .answerCount(planned.moment(), lessons.get(1).census());
+    private String causeInSteps(Baselines baselines) {
+        OptionalInt usualCount = baselines.answerCount(planned.moment());
         List<String> facts =
                 new ArrayList<>(Judge.isStall(failure) ? factsOfServers().toList() : List.of());
         facts.addAll(trail.facts(usualCount, Judge.isStall(failure)));

@@ -50,6 +50,10 @@ public final class Merger {
                 parts.stream().mapToInt(Summary::runCount).sum(),
                 Collections.max(parts.stream().map(Summary::time).toList()),
                 parts.stream().flatMap(part -> part.rows().stream()).toList(),
-                first.obstacle());
+                first.obstacle(),
+                parts.stream()
+                        .flatMap(part -> part.remarks().stream())
+                        .distinct()
+                        .toList());
     }
 }

@@ -3,7 +3,8 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.RequestRole;
 import io.embeddedcluster.internal.moment.Ambush;
-import io.embeddedcluster.internal.moment.Census;
+import io.embeddedcluster.internal.moment.MomentCounts.Moment;
+import io.embeddedcluster.internal.moment.MomentCounts.Option;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,10 +32,9 @@ final class Plan {
     private Plan() {}
 
     /** @throws PlanException if there is no case, or if a name in {@code except} leaves out nothing */
-    static List<Case> of(List<Census.Moment> moments, List<String> except) {
+    static List<Case> of(List<Moment> moments, List<String> except) {
         List<Ranked> singles = moments.stream()
-                .sorted(Comparator.comparing(
-                                (Census.Moment moment) -> !moment.name().startsWith(Hazard.EFFECT))
+                .sorted(Comparator.comparing((Moment moment) -> !moment.name().startsWith(Hazard.EFFECT))
                         .thenComparingInt(
                                 moment -> -Collections.max(moment.counts().values())))
                 .flatMap(Plan::singles)
@@ -50,7 +50,7 @@ final class Plan {
             if (name.isBlank() || all.stream().noneMatch(planned -> isNamed(planned, name))) {
                 throw new PlanException(
                         "except: \"" + name + "\" (expected: a part of the name of a fault, or of one of the moments "
-                                + moments.stream().map(Census.Moment::name).toList() + ")");
+                                + moments.stream().map(Moment::name).toList() + ")");
             }
         }
         return all.stream()
@@ -70,7 +70,7 @@ final class Plan {
     }
 
     /** {@return one case for each hazard that the exploration leaves out, because it would hit the input of the test} */
-    static List<Case> spared(List<Census.Moment> moments) {
+    static List<Case> spared(List<Moment> moments) {
         return moments.stream()
                 .flatMap(moment -> moment.hazards().stream()
                         .filter(hazard -> isSpared(moment, hazard))
@@ -78,11 +78,11 @@ final class Plan {
                 .toList();
     }
 
-    private static boolean isSpared(Census.Moment moment, Hazard hazard) {
+    private static boolean isSpared(Moment moment, Option hazard) {
         return moment.isInput() && hazard.traits().contains(Hazard.Trait.SPARES_INPUT);
     }
 
-    private static Stream<Hazard> allowed(Census.Moment moment) {
+    private static Stream<Option> allowed(Moment moment) {
         return moment.hazards().stream().filter(hazard -> !isSpared(moment, hazard));
     }
 
@@ -90,7 +90,7 @@ final class Plan {
         return planned.faults().contains(name) || planned.moment().contains(name);
     }
 
-    private static Stream<Ranked> singles(Census.Moment moment) {
+    private static Stream<Ranked> singles(Moment moment) {
         return allowed(moment)
                 .flatMap(hazard -> calls(moment, hazard).entrySet().stream()
                         .map(call -> new Ranked(
@@ -102,14 +102,14 @@ final class Plan {
                                         List.of(new Ambush.Aim(moment.name(), call.getKey(), hazard.name()))))));
     }
 
-    private static int rankOf(Hazard hazard, int call, String position) {
+    private static int rankOf(Option hazard, int call, String position) {
         boolean isSwapped = hazard.traits().contains(Hazard.Trait.SUITS_FIRST_CALL);
         String ranked = isSwapped && call == 1 ? "middle" : isSwapped && position.equals("middle") ? "first" : position;
         return RANK_OF_POSITION.getOrDefault(ranked, 0);
     }
 
     /** {@return the position of each occurrence to try} */
-    private static Map<Integer, String> calls(Census.Moment moment, Hazard hazard) {
+    private static Map<Integer, String> calls(Moment moment, Option hazard) {
         int count = moment.counts().getOrDefault(hazard.side(), 0);
         Map<Integer, String> calls = new LinkedHashMap<>();
         if (count > 0) {
@@ -125,8 +125,8 @@ final class Plan {
     }
 
     /** The second fault hits the next occurrence of the moment, which is the retry or the recovery. */
-    private static Stream<Case> pairs(Census.Moment moment) {
-        List<Hazard> best = allowed(moment)
+    private static Stream<Case> pairs(Moment moment) {
+        List<Option> best = allowed(moment)
                 .filter(hazard -> hazard.rank() <= LAST_RANK_OF_PAIRS
                         && moment.role() != RequestRole.READS
                         && moment.counts().containsKey(hazard.side()))

@@ -2,38 +2,79 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.moment.Census;
+import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A run without faults. It shows the moments of the test, and how the application behaves if all goes well. */
-final class QuietRun extends Run {
+public final class QuietRun extends Run {
 
+    private static final long serialVersionUID = 1L;
+
+    /** The name of the first such run. */
+    public static final String NAME = "without faults";
+
+    static final String FLAKY =
+            "The test fails now and then without any fault (expected: a test that always passes without an exploration; wait for conditions, not for times).";
+
+    private static final String FAILING =
+            "The test fails without any fault (expected: a test that passes without an exploration).";
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final int MOST_COMPARED = 4;
+    private static final int MOST_CAUSES = 20;
 
-    /**
-     * What a run has shown.
-     *
-     * @param longestGap without progress
-     * @param sources for each list of effects, a topic or queue whose messages have all had their effects there
-     */
-    record Lesson(Census census, Duration longestGap, Map<String, String> sources, long seed) {}
-
-    private final BiConsumer<Lesson, JoinedWorld> whenPassed;
+    /** Explains a failure. If it is empty, the run only tries a way to run the test, and its failure does not count. */
     private final String remark;
 
-    /** @param remark explains a failure */
-    QuietRun(String name, String remark, BiConsumer<Lesson, JoinedWorld> whenPassed) {
+    /** The name of the test; empty if the run makes no page. */
+    private final String title;
+
+    private QuietRun(String name, String remark, String title) {
         super(name);
         this.remark = remark;
-        this.whenPassed = whenPassed;
+        this.title = title;
+    }
+
+    static QuietRun first() {
+        return new QuietRun(NAME, FAILING, "");
+    }
+
+    /** @param title of the page; empty for no page */
+    static QuietRun second(String title) {
+        return new QuietRun(NAME + ", again", FLAKY, title);
+    }
+
+    /** {@return a run whose failure only shows that the test cannot run in this way} */
+    static QuietRun probe(String title) {
+        return new QuietRun(NAME + ", on trial", "", title);
+    }
+
+    /** {@return the beginning of a failure in one line} */
+    public static String inOneLine(Throwable failure) {
+        return failure.toString().strip().lines().limit(3).map(String::strip).collect(Collectors.joining(" "));
+    }
+
+    /** {@return the same for the first cause of a failure, because a framework wraps the failure of a setup in long texts} */
+    public static String causeInOneLine(Throwable failure) {
+        return inOneLine(Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .reduce(failure, (outer, cause) -> cause));
     }
 
     @Override
     public boolean hasFaults() {
         return false;
+    }
+
+    @Override
+    public Duration limit() {
+        return LIMIT;
     }
 
     @Override
@@ -46,26 +87,42 @@ final class QuietRun extends Run {
             longestGap = world.moments().longestGap();
             world.check();
         } catch (Throwable failure) {
-            failure.addSuppressed(new Note(remark));
-            throw failure;
+            throw failed(failure);
         }
-        if (census.stepCount() > Census.MOST_STEPS) {
-            throw new PlanException("the test has " + census.stepCount() + " requests and effects (expected: at most "
-                    + Census.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
+        MomentCounts counts = census.counts();
+        end(Outcome.passed(
+                new Baseline(counts, longestGap, elapsed(), sources(world, counts), world.seed()),
+                title.isEmpty() ? new byte[0] : Explored.pageOf(title, world)));
+    }
+
+    private Throwable failed(Throwable failure) {
+        end(Outcome.of(Result.UNKNOWN, inOneLine(failure)));
+        if (remark.isEmpty()) {
+            return new Dismissal("the test cannot run in this way: " + outcome().text());
         }
+        failure.addSuppressed(new Note(remark));
+        return failure;
+    }
+
+    @Override
+    public Throwable afterFailedCleanup(Throwable failure) {
+        return remark.isEmpty() ? failed(failure) : failure;
+    }
+
+    private static Map<String, String> sources(JoinedWorld world, MomentCounts counts) {
         Map<String, String> sources = new LinkedHashMap<>();
         world.members()
                 .get(0)
                 .engine()
                 .effects()
-                .withoutFindings(() -> census.lists().stream()
+                .withoutFindings(() -> counts.lists().stream()
                         .limit(MOST_COMPARED)
-                        .forEach(list -> census.sources().stream()
+                        .forEach(list -> counts.sources().stream()
                                 .limit(MOST_COMPARED)
                                 .filter(source ->
                                         Coverage.of(world, list, source).isComplete())
                                 .findFirst()
                                 .ifPresent(source -> sources.put(list, source))));
-        whenPassed.accept(new Lesson(census, longestGap, sources, world.seed()), world);
+        return sources;
     }
 }

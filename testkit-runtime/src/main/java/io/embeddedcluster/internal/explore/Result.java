@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 /** How a case has ended. The file of an exploration has these names. */
-enum Result {
+public enum Result {
     PASSED("passed"),
     FOUND("failed"),
     SAME_FAILURE("failed like an earlier case"),

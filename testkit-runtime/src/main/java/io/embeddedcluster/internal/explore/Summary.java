@@ -13,15 +13,18 @@ import java.util.stream.Collectors;
  * Says what an exploration has tried.
  *
  * @param obstacle why the test was not explored; empty if it was
+ * @param remarks one sentence each, such as why the runs have followed one another
  */
-public record Summary(String test, Shard shard, int runCount, Duration time, List<Row> rows, String obstacle) {
+public record Summary(
+        String test, Shard shard, int runCount, Duration time, List<Row> rows, String obstacle, List<String> remarks) {
 
     /**
      * One case with its result.
      *
      * @param failure the first line of the failure, or empty
+     * @param triedAgo for a case that was not tried, how many explorations ago it was tried last; otherwise 0
      */
-    record Row(String name, List<Ambush.Aim> aims, Result result, String failure) {
+    record Row(String name, List<Ambush.Aim> aims, Result result, String failure, int triedAgo) {
 
         String moment() {
             return aims.get(0).moment();
@@ -42,6 +45,11 @@ public record Summary(String test, Shard shard, int runCount, Duration time, Lis
         StringBuilder text = new StringBuilder(
                 title + rows.size() + " cases, " + runCount + " runs in " + time.toSeconds() + " s\n");
         byResult(rows).forEach((result, some) -> text.append("  " + some.size() + " " + result.words + "\n"));
+        long earlierCount = rows.stream().filter(row -> row.triedAgo() > 0).count();
+        if (earlierCount > 0) {
+            text.append("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.\n");
+        }
+        remarks.forEach(remark -> text.append(remark + "\n"));
         if (rows.stream().anyMatch(row -> row.result() == Result.JUDGED_EARLY)) {
             text.append("Hint: with waits of 15 seconds or more, the test can judge more cases.\n");
         }

@@ -42,6 +42,11 @@ public final class SummaryFile {
         if (!summary.obstacle().isEmpty()) {
             all.addProperty("obstacle", summary.obstacle());
         }
+        if (!summary.remarks().isEmpty()) {
+            JsonArray remarks = new JsonArray();
+            summary.remarks().forEach(remarks::add);
+            all.add("remarks", remarks);
+        }
         JsonArray cases = new JsonArray();
         summary.rows().forEach(row -> cases.add(json(row)));
         all.add("cases", cases);
@@ -66,6 +71,9 @@ public final class SummaryFile {
         json.add("faults", faults);
         json.addProperty("result", row.result().name());
         json.addProperty("failure", row.failure());
+        if (row.triedAgo() > 0) {
+            json.addProperty("triedAgo", row.triedAgo());
+        }
         return json;
     }
 
@@ -88,7 +96,12 @@ public final class SummaryFile {
                     field(all, "runs").getAsInt(),
                     Duration.ofMillis(field(all, "millis").getAsLong()),
                     objects(all, "cases").map(SummaryFile::row).toList(),
-                    all.has("obstacle") ? field(all, "obstacle").getAsString() : "");
+                    all.has("obstacle") ? field(all, "obstacle").getAsString() : "",
+                    all.has("remarks")
+                            ? elements(all, "remarks")
+                                    .map(JsonElement::getAsString)
+                                    .toList()
+                            : List.of());
         } catch (JsonParseException
                 | IllegalArgumentException
                 | IllegalStateException
@@ -118,11 +131,16 @@ public final class SummaryFile {
                 field(json, "name").getAsString(),
                 aims,
                 Result.valueOf(field(json, "result").getAsString()),
-                field(json, "failure").getAsString());
+                field(json, "failure").getAsString(),
+                json.has("triedAgo") ? field(json, "triedAgo").getAsInt() : 0);
     }
 
     private static Stream<JsonObject> objects(JsonObject json, String name) {
-        return field(json, name).getAsJsonArray().asList().stream().map(JsonElement::getAsJsonObject);
+        return elements(json, name).map(JsonElement::getAsJsonObject);
+    }
+
+    private static Stream<JsonElement> elements(JsonObject json, String name) {
+        return field(json, name).getAsJsonArray().asList().stream();
     }
 
     private static JsonElement field(JsonObject json, String name) {

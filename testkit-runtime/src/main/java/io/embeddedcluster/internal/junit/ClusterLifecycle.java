@@ -34,6 +34,9 @@ abstract class ClusterLifecycle extends FailureReports
         }
         NewInstances.requireSameCluster(system, context);
         useCluster(context);
+        if (NestedRun.of(context).isPresent()) {
+            NestedRun.closeWithClass(context);
+        }
     }
 
     /** Does nothing if the test uses the cluster already. */
@@ -120,12 +123,14 @@ abstract class ClusterLifecycle extends FailureReports
                         .effects()
                         .unusedChecks()
                         .requireNoneOfThisThread());
-        ExploreSwitch.of(context).ifPresent(explorations -> explorations.add(context));
+        if (ExploreSwitch.isOn(context)) {
+            ExploreSwitch.around(context).add(context);
+        }
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        ExploreSwitch.of(context).ifPresent(explorations -> explorations.exploreAfter(context));
+        ExploreSwitch.existing(context).ifPresent(explorations -> explorations.exploreAfter(context));
     }
 
     /** The tests of such a class can be the steps of one story, in which one step kills a node and a later step starts it. */

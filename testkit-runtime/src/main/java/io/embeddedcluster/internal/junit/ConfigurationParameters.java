@@ -74,7 +74,13 @@ public final class ConfigurationParameters {
 
     private Set<String> names(Set<String> settingNames) {
         Set<String> names = new TreeSet<>(settingNames);
-        names.addAll(List.of(seed, EXPLORE, ExplorationSpec.SECONDS, ExplorationSpec.SHARD));
+        names.addAll(List.of(
+                seed,
+                EXPLORE,
+                ExplorationSpec.SECONDS,
+                ExplorationSpec.SHARD,
+                WorkerSettings.WORKERS,
+                WorkerSettings.TIME));
         numbers.forEach(number -> names.add(prefix + number));
         return names;
     }

@@ -2,15 +2,18 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
+import io.embeddedcluster.internal.explore.Outcome;
+import io.embeddedcluster.internal.explore.PlanException;
+import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -24,7 +27,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Explores ordinary tests if the setting {@code embeddedcluster.explore} is true. Each test first runs as usual. The explorations follow when its
- * outermost class has ended, because each {@link NestedRun} calls the {@code @BeforeAll} and {@code @AfterAll} methods again.
+ * outermost class has ended, because each {@link NestedRun} calls the {@code @BeforeAll} and {@code @AfterAll} methods again. An
+ * {@code @ExploreTest} whose runs need a class of their own comes here too.
  *
  * <p>Threading: any thread.
  */
@@ -36,31 +40,44 @@ final class ExploreSwitch {
     private final ExtensionContext outermost;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
 
-    /** @param obstacle why the test cannot be explored, if this is known already */
-    private record Candidate(ExtensionContext test, ExplorationSpec spec, FreshRuns fresh, Optional<String> obstacle) {}
+    /**
+     * One test to explore.
+     *
+     * @param obstacle why the test cannot be explored, if this is known already
+     * @param isDemanded whether the test itself asks for its exploration, so that an obstacle is a failure
+     */
+    private record Candidate(
+            JunitExploration exploration, FreshRuns fresh, Optional<String> obstacle, boolean isDemanded) {}
 
     private ExploreSwitch(ExtensionContext outermost) {
         this.outermost = outermost;
     }
 
     /**
-     * Returns the explorations of the outermost class around a test or class; empty if the setting is off, and inside a nested run.
+     * Returns whether the setting is true, outside of a nested run.
      *
      * @throws ExtensionConfigurationException if the setting is wrong
      */
-    static Optional<ExploreSwitch> of(ExtensionContext context) {
-        String value = JunitExplorations.setting(context, ConfigurationParameters.EXPLORE)
+    static boolean isOn(ExtensionContext context) {
+        String value = JunitExploration.setting(context, ConfigurationParameters.EXPLORE)
                 .orElse("false");
         if (!value.matches("true|false")) {
             throw new ExtensionConfigurationException(
                     ConfigurationParameters.EXPLORE + ": " + value + " (expected: true or false)");
         }
-        if (value.equals("false") || NestedRun.of(context).isPresent()) {
-            return Optional.empty();
-        }
+        return value.equals("true") && NestedRun.of(context).isEmpty();
+    }
+
+    /** {@return the explorations of the outermost class around a test or class, if it has any} */
+    static Optional<ExploreSwitch> existing(ExtensionContext context) {
+        return Optional.ofNullable(context.getStore(NAMESPACE).get(ExploreSwitch.class, ExploreSwitch.class));
+    }
+
+    /** {@return the explorations of the outermost class around a test} */
+    static ExploreSwitch around(ExtensionContext context) {
         ExtensionContext outermost = ClusterDeclaration.outermostClass(context);
         Store store = outermost.getStore(NAMESPACE);
-        return Optional.ofNullable(store.getOrComputeIfAbsent(
+        return Objects.requireNonNull(store.getOrComputeIfAbsent(
                 ExploreSwitch.class,
                 key -> {
                     ExploreSwitch made = new ExploreSwitch(outermost);
@@ -71,24 +88,29 @@ final class ExploreSwitch {
                 ExploreSwitch.class));
     }
 
-    /** Takes note of a test that has just ended. */
-    synchronized void add(ExtensionContext test) {
-        List<ClusterDeclaration<?>> declarations = TestWorlds.declarations(test);
-        if (declarations.isEmpty() || choosesItsFaults(test.getRequiredTestMethod())) {
+    /** Takes note of an ordinary test that has just ended. */
+    void add(ExtensionContext test) {
+        if (TestWorlds.declarations(test).isEmpty() || choosesItsFaults(test.getRequiredTestMethod())) {
             return;
         }
         try {
-            candidates.put(
-                    test.getUniqueId(),
-                    new Candidate(
-                            test,
-                            JunitExplorations.spec(test, DEFAULTS, 1),
-                            new FreshRuns(declarations, test),
-                            obstacle(test, declarations)));
+            add(JunitExploration.of(test, DEFAULTS, 1), test, false);
         } catch (IllegalArgumentException misuse) {
             throw new ExtensionConfigurationException(
                     ConfigurationParameters.EXPLORE + ": " + misuse.getMessage(), misuse);
         }
+    }
+
+    /** @param ended the ordinary run of the test */
+    synchronized void add(JunitExploration exploration, ExtensionContext ended, boolean isDemanded) {
+        List<ClusterDeclaration<?>> declarations = TestWorlds.declarations(ended);
+        candidates.put(
+                exploration.test().getUniqueId(),
+                new Candidate(
+                        exploration,
+                        new FreshRuns(declarations, ended),
+                        obstacle(ended, declarations),
+                        isDemanded && ended.getExecutionException().isEmpty()));
     }
 
     private static boolean choosesItsFaults(Method test) {
@@ -131,11 +153,15 @@ final class ExploreSwitch {
         }
         List<AssertionError> finds = new ArrayList<>();
         for (Candidate candidate : all) {
+            ExplorationSpec spec = candidate.exploration().spec();
             Explored explored = candidate
                     .obstacle()
-                    .map(reason -> Explored.notAtAll(candidate.spec(), reason))
+                    .map(reason -> Explored.notAtAll(spec, reason))
                     .orElseGet(() -> explore(candidate, finds));
-            JunitExplorations.publish(explored, candidate.test(), outermost);
+            candidate.exploration().publish(explored, outermost);
+            if (candidate.isDemanded() && !explored.summary().obstacle().isEmpty()) {
+                finds.add(new AssertionError(explored.summary().text().strip()));
+            }
         }
         if (!finds.isEmpty()) {
             finds.stream().skip(1).forEach(finds.get(0)::addSuppressed);
@@ -152,21 +178,35 @@ final class ExploreSwitch {
     }
 
     private Explored explore(Candidate candidate, List<AssertionError> finds) {
+        ExplorationSpec spec = candidate.exploration().spec();
         List<NestedRun> runs = new ArrayList<>();
-        Optional<Explored> explored = Exploration.run(candidate.spec(), (run, seed) -> {
-            candidate.fresh().replaceClustersOfOwner(seed);
-            runs.add(NestedRun.execute(run, candidate.test(), seed));
-            return CompletableFuture.completedFuture(true);
-        });
-        candidate.fresh().replaceClustersOfOwner(0);
-        for (NestedRun run : runs) {
-            run.find().ifPresent(find -> {
-                find.addSuppressed(
-                        new Note("The exploration of " + candidate.spec().test() + " has found this failure."));
-                finds.add(find);
-            });
+        Optional<Explored> explored;
+        try {
+            candidate.fresh().replaceClustersOfOwner(0);
+            explored = candidate.exploration().run((run, seed) -> execute(candidate, run, seed, runs), false);
+        } catch (PlanException refusal) {
+            return Explored.notAtAll(spec, String.valueOf(refusal.getMessage()));
         }
-        return explored.orElseGet(() ->
-                Explored.notAtAll(candidate.spec(), runs.get(runs.size() - 1).obstacle()));
+        Stream.concat(
+                        runs.stream().flatMap(run -> run.find().stream()),
+                        explored.stream().flatMap(result -> result.findsOfWorkers().values().stream()))
+                .forEach(find -> {
+                    find.addSuppressed(new Note("The exploration of " + spec.test() + " has found this failure."));
+                    finds.add(find);
+                });
+        return explored.orElseGet(
+                () -> Explored.notAtAll(spec, runs.get(runs.size() - 1).obstacle()));
+    }
+
+    private static CompletableFuture<Outcome> execute(Candidate candidate, Run run, long seed, List<NestedRun> runs) {
+        ExtensionContext test = candidate.exploration().test();
+        candidate.fresh().replaceClustersOfOwner(seed);
+        QuietConsole.unlessFailed(test, () -> {
+            NestedRun nested =
+                    NestedRun.execute(run, test.getUniqueId(), seed, test::getConfigurationParameter, () -> {});
+            runs.add(nested);
+            return nested.find().isPresent() || nested.otherFailure().isPresent();
+        });
+        return CompletableFuture.completedFuture(run.outcome());
     }
 }

@@ -1,20 +1,28 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.Exploration;
-import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
+import io.embeddedcluster.internal.explore.Outcome;
+import io.embeddedcluster.internal.explore.QuietRun;
+import io.embeddedcluster.internal.explore.Run;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 
-/** Runs a test without faults, and then once for each case of its plan. */
+/** Explores a test template. Each run in the test's own JVM is one of its invocations. */
 public abstract class ExploreTemplate implements FaultTemplate {
+
+    /** A test that needs more time than this without faults does not run in real time once more. */
+    private static final Duration LONGEST_ORDINARY_RUN = Duration.ofSeconds(10);
 
     /** The attributes of the annotation, which explains them. */
     public record Attributes(int seconds, long seed, List<String> except) {}
@@ -30,52 +38,115 @@ public abstract class ExploreTemplate implements FaultTemplate {
 
     @Override
     public final Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        if (NestedRun.of(context).isPresent()) {
+            return Stream.of(new WatchedInvocation(QuietRun.NAME));
+        }
+        FreshRuns runs = new FreshRuns(TestWorlds.declarations(context), context);
+        Optional<WorkerMain> worker = WorkerMain.of(context);
+        if (worker.isPresent()) {
+            return Stream.of(runs).mapMulti(worker.get()::invoke);
+        }
         try {
-            Attributes attributes = attributes(context.getRequiredTestMethod());
-            FreshRuns runs = new FreshRuns(TestWorlds.declarations(context), context);
             if (runs.declarations().isEmpty()) {
                 throw new IllegalArgumentException(
                         "there is no cluster (expected: @EmbeddedCluster, or the annotation of another system)");
             }
-            runs.sharedState().ifPresent(reason -> {
-                throw new IllegalArgumentException(reason);
-            });
-            ExplorationSpec spec = JunitExplorations.spec(context, attributes, parallelism(runs));
+            Attributes attributes = attributes(context.getRequiredTestMethod());
+            JunitExploration exploration = JunitExploration.of(context, attributes, parallelism(runs));
+            if (runs.sharedState().isPresent()
+                    || (exploration.workers().count().orElse(0) > 0 && TestAnnotations.hasAfterAll(context))) {
+                return Stream.of(new Postponing(JunitExploration.of(context, attributes, 1)));
+            }
             // JUnit executes each run as soon as the stream has it. So each run can depend on earlier results.
-            return Stream.of(spec).mapMulti((only, junit) -> explore(spec, runs, junit));
+            return Stream.of(exploration).mapMulti((only, junit) -> new Invocations(runs, junit).explore(exploration));
         } catch (IllegalArgumentException misuse) {
             throw new ExtensionConfigurationException(
                     "@ExploreTest on " + context.getRequiredTestMethod() + ": " + misuse.getMessage(), misuse);
         }
     }
 
+    /** Parallel runs in one JVM would share their application context. */
     private static int parallelism(FreshRuns runs) {
-        if (!runs.areParallel()) {
+        if (!runs.areParallel() || runs.declarations().get(0).otherOwner().isPresent()) {
             return 1;
-        }
-        if (runs.declarations().get(0).otherOwner().isPresent()) {
-            throw new IllegalArgumentException(
-                    "parallel runs would share one application context (expected: no @Execution(CONCURRENT) on the method)");
         }
         return ForkJoinTask.inForkJoinPool()
                 ? ForkJoinTask.getPool().getParallelism()
                 : Runtime.getRuntime().availableProcessors();
     }
 
-    private static void explore(ExplorationSpec spec, FreshRuns runs, Consumer<TestTemplateInvocationContext> junit) {
-        Optional<Explored> explored = Exploration.run(spec, (run, seed) -> {
-            runs.declarations().forEach(declaration -> declaration.giveEachRunANewCluster(seed));
-            // Only the first run can have a random seed. It can use the clusters that the owner has already.
-            if (seed != 0) {
-                runs.replaceClustersOfOwner(seed);
+    /** Runs the test as an ordinary test, and explores it when its class has ended. */
+    private record Postponing(JunitExploration exploration)
+            implements TestTemplateInvocationContext, AfterEachCallback {
+
+        @Override
+        public String getDisplayName(int invocationIndex) {
+            return QuietRun.NAME;
+        }
+
+        @Override
+        public List<Extension> getAdditionalExtensions() {
+            return List.of(this);
+        }
+
+        @Override
+        public void afterEach(ExtensionContext invocation) {
+            ExploreSwitch.around(invocation).add(exploration, invocation, true);
+        }
+    }
+
+    private record Invocations(FreshRuns runs, Consumer<TestTemplateInvocationContext> junit) {
+
+        void explore(JunitExploration exploration) {
+            try {
+                runs.replaceClustersOfOwner(0); // the application of an earlier test must not work beside the workers
+                exploration.run(this::begin, true).ifPresent(explored -> report(exploration, explored));
+            } finally {
+                runs.replaceClustersOfOwner(0); // later tests must not meet an application that a fault has broken
             }
-            RunInvocation invocation = new RunInvocation(run);
+        }
+
+        private CompletableFuture<Outcome> begin(Run run, long seed) {
+            runs.beginRun(seed);
+            RunInvocation invocation = new RunInvocation(run, () -> {});
+            if (run.showsFind()) {
+                execute(invocation);
+            } else {
+                executeQuietly(invocation);
+            }
+            return invocation.outcome(runs.areParallel());
+        }
+
+        /** JUnit needs at least one invocation. So a test that has only run in workers runs once as an ordinary test. */
+        private void report(JunitExploration exploration, Explored explored) {
+            explored.findsOfWorkers()
+                    .forEach((name, find) -> executeQuietly(new ReportingInvocation(name, Optional.of(find))));
+            explored.timeInWorker()
+                    .filter(any -> !explored.summary().hasFinds())
+                    .ifPresent(time -> {
+                        runs.beginRun(exploration.spec().seed());
+                        executeQuietly(
+                                time.compareTo(LONGEST_ORDINARY_RUN) > 0
+                                        ? new ReportingInvocation(QuietRun.NAME, Optional.empty())
+                                        : new WatchedInvocation(QuietRun.NAME));
+                    });
+            exploration.publish(explored, runs.template());
+        }
+
+        private void executeQuietly(WatchedInvocation invocation) {
+            QuietConsole.unlessFailed(runs.template(), () -> {
+                execute(invocation);
+                return invocation.failure().isPresent();
+            });
+        }
+
+        /** An application context must not work beside the workers. */
+        private void execute(WatchedInvocation invocation) {
             junit.accept(invocation);
-            return invocation.end(runs.areParallel());
-        });
-        if (explored.isPresent()) {
-            runs.replaceClustersOfOwner(0); // later tests must not meet an application that a fault has broken
-            JunitExplorations.publish(explored.get(), runs.template(), runs.template());
+            if (runs.declarations().get(0).otherOwner().isPresent()) {
+                invocation.end(runs.areParallel()).join();
+                runs.replaceClustersOfOwner(0);
+            }
         }
     }
 }

@@ -36,6 +36,12 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
         return TestAnnotations.isParallel(template);
     }
 
+    /** Gives the next run new clusters with this seed; 0 for a random seed. */
+    void beginRun(long seed) {
+        declarations.forEach(declaration -> declaration.giveEachRunANewCluster(seed));
+        replaceClustersOfOwner(seed);
+    }
+
     /** Closes the clusters of the last run, if an owner other than JUnit keeps them. The next run gets clusters with this seed. */
     public void replaceClustersOfOwner(long seed) {
         declarations.get(0).otherOwner().ifPresent(owner -> owner.replace(template, seed));

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.PlanException;
+import io.embeddedcluster.internal.explore.QuietRun;
 import io.embeddedcluster.internal.explore.Run;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,12 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
 import org.junit.platform.commons.support.ReflectionSupport;
-import org.opentest4j.TestAbortedException;
 
 /** One run of an exploration, for which a second JUnit executes one ordinary test with all the setup of its class. Threading: any thread. */
 final class NestedRun {
@@ -25,36 +24,40 @@ final class NestedRun {
     private static final AtomicLong NUMBERS = new AtomicLong();
 
     private final Run run;
+    private final Runnable beforeTest;
     private final AtomicBoolean isIntercepted = new AtomicBoolean();
     private volatile Optional<Throwable> ofRun = Optional.empty();
     private Optional<Throwable> ofJunit = Optional.empty();
 
-    private NestedRun(Run run) {
+    private NestedRun(Run run, Runnable beforeTest) {
         this.run = run;
+        this.beforeTest = beforeTest;
     }
 
     /**
      * Executes the test, and returns when its clusters are closed.
      *
+     * @param inherited returns a configuration parameter of the test
+     * @param beforeTest runs after the setup of the test
      * @throws ExtensionConfigurationException if the class path lacks JUnit's launcher
      */
-    static NestedRun execute(Run run, ExtensionContext test, long seed) {
+    static NestedRun execute(
+            Run run, String testId, long seed, Function<String, Optional<String>> inherited, Runnable beforeTest) {
         if (ReflectionSupport.tryToLoadClass("org.junit.platform.launcher.Launcher")
                 .toOptional()
                 .isEmpty()) {
-            throw new ExtensionConfigurationException(ConfigurationParameters.EXPLORE
-                    + " cannot run a test again (expected: junit-platform-launcher on the class path of the tests)");
+            throw new ExtensionConfigurationException(
+                    "the exploration cannot run a test again (expected: junit-platform-launcher on the class path of the tests)");
         }
-        NestedRun nested = new NestedRun(run);
+        NestedRun nested = new NestedRun(run, beforeTest);
         String number = Long.toString(NUMBERS.incrementAndGet());
-        Map<String, String> parameters =
-                new HashMap<>(Map.of(KEY, number, "junit.jupiter.execution.parallel.enabled", "false"));
+        Map<String, String> parameters = new HashMap<>(Map.of(KEY, number));
         if (seed != 0) {
             parameters.put(ConfigurationParameters.WORLD_SEED, Long.toString(seed));
         }
         RUNNING.put(number, nested);
         try {
-            nested.ofJunit = SecondJunit.execute(test, parameters);
+            nested.ofJunit = SecondJunit.execute(testId, parameters, inherited);
         } finally {
             RUNNING.remove(number);
         }
@@ -66,12 +69,21 @@ final class NestedRun {
         return context.getConfigurationParameter(KEY).map(RUNNING::get);
     }
 
+    /** Closes an application context with the class, so that it does not work beside the next run. */
+    static void closeWithClass(ExtensionContext test) {
+        FreshRuns runs = new FreshRuns(TestWorlds.declarations(test), test);
+        ClusterDeclaration.outermostClass(test)
+                .getStore(ExtensionContext.Namespace.create(NestedRun.class))
+                .put(new Object(), new StoredResource(() -> runs.replaceClustersOfOwner(0)));
+    }
+
     /** Executes the test method. The extension of each system calls this method, and the first call starts the run. */
     void intercept(Invocation<Void> test, ExtensionContext context) throws Throwable {
         if (isIntercepted.getAndSet(true)) {
             test.proceed();
             return;
         }
+        beforeTest.run();
         try {
             new JunitTrial(test, context).execute(run);
         } catch (Throwable failure) {
@@ -87,24 +99,20 @@ final class NestedRun {
 
     /** {@return the report of the bug that this run has confirmed} */
     Optional<AssertionError> find() {
-        return ofRun.filter(failure -> run.hasFaults() && !(failure instanceof TestAbortedException))
+        return ofRun.filter(failure -> run.outcome().isReported())
                 .map(failure -> failure instanceof AssertionError report ? report : new AssertionError(failure));
+    }
+
+    /** {@return a failure that the run has not judged} */
+    Optional<Throwable> otherFailure() {
+        return ofJunit.filter(failure -> !run.outcome().isReported());
     }
 
     /** {@return why this run without faults has ended the exploration} */
     String obstacle() {
-        Optional<Throwable> failure = ofRun.or(() -> ofJunit);
-        if (failure.isPresent() && failure.get() instanceof PlanException) {
-            return String.valueOf(failure.get().getMessage());
-        }
         return "the test cannot be repeated from a known state: alone and with new clusters, it "
-                + failure.map(known -> "ends with "
-                                + known.toString()
-                                        .strip()
-                                        .lines()
-                                        .limit(3)
-                                        .map(String::strip)
-                                        .collect(Collectors.joining(" ")))
+                + ofRun.or(() -> ofJunit)
+                        .map(failure -> "ends with " + QuietRun.inOneLine(failure))
                         .orElse("does not run")
                 + " (expected: a test that needs no earlier test, and resets its other state in a @BeforeEach method)";
     }

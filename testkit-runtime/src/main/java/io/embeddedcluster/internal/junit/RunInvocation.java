@@ -1,83 +1,52 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.Run;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
-import org.junit.jupiter.api.extension.TestWatcher;
 
 /** One run of an exploration as an invocation of a test template. Threading: JUnit can execute it on another thread. */
-final class RunInvocation
-        implements TestTemplateInvocationContext,
-                InvocationInterceptor,
-                LifecycleMethodExecutionExceptionHandler,
-                TestWatcher {
+final class RunInvocation extends WatchedInvocation implements LifecycleMethodExecutionExceptionHandler {
 
     private final Run run;
-    private final CompletableFuture<Boolean> end = new CompletableFuture<>();
-    private boolean isAccepted;
+    private final Runnable beforeTest;
 
-    RunInvocation(Run run) {
+    /** @param beforeTest runs after the setup of the test */
+    RunInvocation(Run run, Runnable beforeTest) {
+        super(run.name());
         this.run = run;
+        this.beforeTest = beforeTest;
     }
 
-    /** {@return the end of the run, after JUnit has got the invocation} */
-    CompletableFuture<?> end(boolean isParallel) {
-        if (!isParallel || !isAccepted) {
-            end.complete(true);
-        }
-        return end;
+    /** {@return the outcome of the run, after JUnit has got the invocation} */
+    CompletableFuture<Outcome> outcome(boolean isParallel) {
+        return end(isParallel).thenApply(ended -> run.outcome());
     }
 
-    /** JUnit does not ask for the name of an invocation that a filter leaves out. */
-    @Override
-    public String getDisplayName(int invocationIndex) {
-        isAccepted = true;
-        return run.name();
+    /** {@return the report of the bug that this run has confirmed} */
+    Optional<Throwable> find() {
+        return failure().filter(any -> run.outcome().isReported());
     }
 
-    @Override
-    public List<Extension> getAdditionalExtensions() {
-        return List.of(this);
+    /** {@return a failure that the run has not judged} */
+    Optional<Throwable> otherFailure() {
+        return failure().filter(any -> !run.outcome().isReported());
     }
 
     @Override
     public void interceptTestTemplateMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
+        beforeTest.run();
         new JunitTrial(test, context).execute(run);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         throw JunitTrial.afterFailedCleanup(run, failure);
-    }
-
-    @Override
-    public void testSuccessful(ExtensionContext context) {
-        end.complete(true);
-    }
-
-    @Override
-    public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
-        end.complete(true);
-    }
-
-    @Override
-    public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
-        end.complete(true);
-    }
-
-    @Override
-    public void testDisabled(ExtensionContext context, Optional<String> reason) {
-        end.complete(true);
     }
 }

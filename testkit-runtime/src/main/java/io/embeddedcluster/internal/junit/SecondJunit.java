@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.junit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.extension.ExtensionContext;
+import java.util.function.Function;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -17,6 +17,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Executes one test again, with a launcher of its own. The build and the IDE do not see this execution. Only this class needs JUnit's launcher. */
 final class SecondJunit implements TestExecutionListener {
 
+    /** The configuration parameter with which JUnit runs tests in parallel. */
+    static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+
     private static final String JUPITER = "junit-jupiter";
 
     private Optional<Throwable> firstFailure = Optional.empty();
@@ -27,10 +30,12 @@ final class SecondJunit implements TestExecutionListener {
      * Returns the first failure of the test or of its classes.
      *
      * @param parameters replace configuration parameters of the test
+     * @param inherited returns a configuration parameter of the test
      */
-    static Optional<Throwable> execute(ExtensionContext test, Map<String, String> parameters) {
+    static Optional<Throwable> execute(
+            String testId, Map<String, String> parameters, Function<String, Optional<String>> inherited) {
         // In a suite, the id begins with the engine of the suite.
-        String id = test.getUniqueId().substring(test.getUniqueId().lastIndexOf("[engine:" + JUPITER + "]"));
+        String id = testId.substring(testId.lastIndexOf("[engine:" + JUPITER + "]"));
         SecondJunit listener = new SecondJunit();
         LauncherFactory.create(LauncherConfig.builder()
                         .enableTestExecutionListenerAutoRegistration(false)
@@ -43,7 +48,8 @@ final class SecondJunit implements TestExecutionListener {
                                 .selectors(DiscoverySelectors.selectUniqueId(id))
                                 .filters(EngineFilter.includeEngines(JUPITER))
                                 .configurationParameters(parameters)
-                                .parentConfigurationParameters(new Inherited(test))
+                                .configurationParameter(PARALLEL, "false")
+                                .parentConfigurationParameters(new Inherited(inherited))
                                 .build(),
                         listener);
         return listener.firstFailure;
@@ -51,15 +57,16 @@ final class SecondJunit implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        firstFailure = firstFailure.or(result::getThrowable);
+        firstFailure = firstFailure.or(
+                () -> result.getThrowable().filter(any -> result.getStatus() == TestExecutionResult.Status.FAILED));
     }
 
     /** The configuration parameters of the first JUnit, which does not list their names. */
-    private record Inherited(ExtensionContext test) implements ConfigurationParameters {
+    private record Inherited(Function<String, Optional<String>> values) implements ConfigurationParameters {
 
         @Override
         public Optional<String> get(String key) {
-            return test.getConfigurationParameter(key);
+            return values.apply(key);
         }
 
         @Override

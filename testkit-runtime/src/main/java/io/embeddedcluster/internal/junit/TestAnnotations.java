@@ -6,11 +6,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /** Finds the annotations of a test. */
 public final class TestAnnotations {
@@ -26,10 +28,19 @@ public final class TestAnnotations {
                 .flatMap(place -> place.flatMap(ExtensionContext::getElement).stream());
     }
 
+    /** {@return whether the class of a test, or a class around it, has an {@code @AfterAll} method} */
+    static boolean hasAfterAll(ExtensionContext test) {
+        return placesAround(test)
+                .anyMatch(place -> place instanceof Class<?> type
+                        && !AnnotationSupport.findAnnotatedMethods(
+                                        type, AfterAll.class, HierarchyTraversalMode.TOP_DOWN)
+                                .isEmpty());
+    }
+
     /** {@return whether JUnit executes this test or class beside other tests} */
     static boolean isParallel(ExtensionContext context) {
         return context.getExecutionMode() == ExecutionMode.CONCURRENT
-                && context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::valueOf)
+                && context.getConfigurationParameter(SecondJunit.PARALLEL, Boolean::valueOf)
                         .orElse(false);
     }
 

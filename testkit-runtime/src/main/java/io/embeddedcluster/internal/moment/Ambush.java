@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.internal.journal.Wakeups;
+import java.io.Serializable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class Ambush implements Moments.Listener {
      *
      * @param call the number of the occurrence, from 1
      */
-    public record Aim(String moment, int call, String hazard) {
+    public record Aim(String moment, int call, String hazard) implements Serializable {
         /**
          * Reads a text as {@link #toString} writes it.
          *

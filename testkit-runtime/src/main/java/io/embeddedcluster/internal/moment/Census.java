@@ -6,19 +6,16 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.hazard.Hazard;
 import io.embeddedcluster.internal.hazard.RequestRole;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Counts the moments of one run without faults. Threading: any thread. */
 public final class Census implements Moments.Listener, AutoCloseable {
@@ -31,19 +28,6 @@ public final class Census implements Moments.Listener, AutoCloseable {
 
     /** A look at the stacks of all threads takes about a millisecond. */
     private static final int MOST_LOOKS = 10;
-
-    /** If one kind of request of one client has more subjects, all of them are one moment. */
-    private static final int MOST_SUBJECTS = 6;
-
-    /**
-     * One moment that two runs had.
-     *
-     * @param counts how often each side came, at least
-     * @param hazards what can happen at the moment
-     * @param isInput whether the test itself seems to send the message
-     */
-    public record Moment(
-            String name, RequestRole role, Map<Hazard.Side, Integer> counts, List<Hazard> hazards, boolean isInput) {}
 
     private static final class Tally {
         private final Occurrence first;
@@ -59,7 +43,6 @@ public final class Census implements Moments.Listener, AutoCloseable {
     private final Map<String, Tally> ofAnyClient = new LinkedHashMap<>();
     private final Map<String, Tally> wide = new LinkedHashMap<>();
     private final Map<String, Tally> widest = new LinkedHashMap<>();
-    private final Map<String, List<Hazard>> hazards = new HashMap<>();
     private final Set<String> sentFirst = new HashSet<>();
     private final Set<String> received = new LinkedHashSet<>();
     private final Set<String> receivers = new HashSet<>();
@@ -182,24 +165,10 @@ public final class Census implements Moments.Listener, AutoCloseable {
         }
     }
 
-    /** Stops counting, and asks the clusters for their hazards while they still run. */
+    /** Stops counting. */
     @Override
     public void close() {
         removal.run();
-        List<Hazard> ofEffects = Hazards.ofEffects(moments.members());
-        Map<ClusterParts, List<Hazard>> ofRequests =
-                moments.members().stream().collect(Collectors.toMap(member -> member, Hazards::ofRequests));
-        synchronized (this) {
-            Stream.of(bySubject, ofAnyClient, wide, widest)
-                    .forEach(tallies -> tallies.forEach((name, tally) -> hazards.put(
-                            name,
-                            tally.first
-                                    .suitable(
-                                            tally.first.isEffect()
-                                                    ? ofEffects
-                                                    : ofRequests.getOrDefault(tally.first.member(), List.of()))
-                                    .toList())));
-        }
     }
 
     /** {@return whether the test itself seems to send the message: a client receives such messages, but no client had received a message before} */
@@ -215,82 +184,55 @@ public final class Census implements Moments.Listener, AutoCloseable {
                                                 occurrence.member().production().mayLeadTo(subject, queue)));
     }
 
-    /** {@return the number of answers and effects; the census is complete only up to {@link #MOST_STEPS}} */
-    public synchronized long stepCount() {
-        return stepCount;
+    /** {@return what the census has counted} The clusters must still run, because they know their hazards. */
+    public MomentCounts counts() {
+        List<Hazard> ofEffects = Hazards.ofEffects(moments.members());
+        Map<ClusterParts, List<Hazard>> ofRequests =
+                moments.members().stream().collect(Collectors.toMap(member -> member, Hazards::ofRequests));
+        return counts(first -> first.suitable(
+                        first.isEffect() ? ofEffects : ofRequests.getOrDefault(first.member(), List.of()))
+                .map(MomentCounts.Option::of)
+                .toList());
     }
 
-    /** {@return how often the servers have answered at a moment, if another run has the same number} */
-    public OptionalInt answerCount(String moment, Census other) {
-        int count = answerCount(moment);
-        return count > 0 && count == other.answerCount(moment) ? OptionalInt.of(count) : OptionalInt.empty();
-    }
-
-    private synchronized int answerCount(String moment) {
-        return Stream.of(widest, wide, ofAnyClient, bySubject)
-                .map(tallies -> tallies.get(moment))
-                .filter(Objects::nonNull)
-                .mapToInt(tally -> tally.counts.getOrDefault(Hazard.Side.AFTER, 0))
-                .findFirst()
-                .orElse(0);
-    }
-
-    /** {@return the topics and queues from which a client has received messages} */
-    public synchronized List<String> sources() {
-        return List.copyOf(received);
-    }
-
-    /** {@return the lists that have got an effect} */
-    public synchronized List<String> lists() {
-        return List.copyOf(lists);
-    }
-
-    /**
-     * Returns the moments of this run under the most exact names that another run has too. If the test has instances, the other clients belong to the
-     * test, and have no moments.
-     */
-    public synchronized List<Moment> sharedWith(Census other) {
+    private synchronized MomentCounts counts(Function<Occurrence, List<MomentCounts.Option>> options) {
         boolean hasInstances =
                 wide.values().stream().anyMatch(tally -> tally.first.instance().isPresent());
         Set<String> verifiers = hasInstances ? Set.of() : verifiers();
-        Map<String, Moment> shared = new LinkedHashMap<>();
-        wide.forEach((name, tally) -> {
-            if ((tally.first.instance().isPresent() == hasInstances || mayReachInstance(tally.first))
-                    && !verifiers.contains(tally.first.request().clientId())) {
-                List<String> exact = bySubject.keySet().stream()
-                        .filter(each -> Objects.requireNonNull(bySubject.get(each))
-                                .first
-                                .wideName()
-                                .equals(name))
-                        .toList();
-                List<String> withoutClient = exact.stream()
-                        .map(each -> Objects.requireNonNull(bySubject.get(each)).first)
-                        .flatMap(first -> first.subjects().stream().map(first::nameForAnyClient))
-                        .distinct()
-                        .toList();
-                if (areShared(exact, other.bySubject)) {
-                    exact.forEach(each -> add(shared, each, bySubject, other.bySubject));
-                } else if (other.wide.containsKey(name)) {
-                    add(shared, name, wide, other.wide);
-                } else if (areShared(withoutClient, other.ofAnyClient)) {
-                    withoutClient.forEach(each -> add(shared, each, ofAnyClient, other.ofAnyClient));
-                } else {
-                    add(shared, tally.first.widestName(), widest, other.widest);
-                }
-            }
-        });
-        return List.copyOf(shared.values());
+        Predicate<Occurrence> isOfApplication =
+                first -> (first.instance().isPresent() == hasInstances || mayReachInstance(first))
+                        && !verifiers.contains(first.request().clientId());
+        Function<Map<String, Tally>, Map<String, MomentCounts.Count>> copy = tallies -> {
+            Map<String, MomentCounts.Count> counts = new LinkedHashMap<>();
+            tallies.forEach((name, tally) -> counts.put(
+                    name, count(name, tally, options.apply(tally.first), isOfApplication.test(tally.first))));
+            return counts;
+        };
+        return new MomentCounts(
+                copy.apply(bySubject),
+                copy.apply(ofAnyClient),
+                copy.apply(wide),
+                copy.apply(widest),
+                stepCount,
+                List.copyOf(received),
+                List.copyOf(lists));
+    }
+
+    private MomentCounts.Count count(
+            String name, Tally tally, List<MomentCounts.Option> options, boolean isOfApplication) {
+        Occurrence first = tally.first;
+        return new MomentCounts.Count(
+                new MomentCounts.Moment(name, first.role(), new EnumMap<>(tally.counts), options, isInput(first)),
+                first.wideName(),
+                first.widestName(),
+                first.subjects().stream().map(first::nameForAnyClient).toList(),
+                isOfApplication,
+                isReadingOfTest(first));
     }
 
     /** Without servers, the other end of a client can be an instance that listens. */
     private static boolean mayReachInstance(Occurrence occurrence) {
         return !occurrence.isEffect() && !occurrence.member().production().hasServers();
-    }
-
-    private static boolean areShared(List<String> names, Map<String, Tally> others) {
-        return !names.isEmpty()
-                && names.size() <= MOST_SUBJECTS
-                && others.keySet().containsAll(names);
     }
 
     /** {@return the ids of the clients with which the test seems to read the output of the application: they receive only what is no input} */
@@ -311,23 +253,5 @@ public final class Census implements Moments.Listener, AutoCloseable {
                 : byInput.getOrDefault(false, Set.of()).stream()
                         .filter(client -> !ofInput.contains(client))
                         .collect(Collectors.toSet());
-    }
-
-    private void add(Map<String, Moment> shared, String name, Map<String, Tally> own, Map<String, Tally> others) {
-        Tally tally = own.get(name);
-        if (tally != null && !((own == bySubject || own == ofAnyClient) && isReadingOfTest(tally.first))) {
-            Map<Hazard.Side, Integer> counts = new EnumMap<>(tally.counts);
-            Optional.ofNullable(others.get(name))
-                    .ifPresent(other -> counts.replaceAll(
-                            (side, count) -> Math.min(count, other.counts.getOrDefault(side, count))));
-            shared.put(
-                    name,
-                    new Moment(
-                            name,
-                            tally.first.role(),
-                            counts,
-                            hazards.getOrDefault(name, List.of()),
-                            isInput(tally.first)));
-        }
     }
 }

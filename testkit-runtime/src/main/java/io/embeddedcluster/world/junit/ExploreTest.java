@@ -14,10 +14,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Looks for the bugs of an application. Use it instead of {@code @Test}, in a test with a cluster of any system.
  *
  * <p>The test first runs without faults, and the testkit lists its <em>moments</em>: the requests of the application, the messages to it, and its
- * effects. Each further run has new clusters, and meets one thing that production can do at one moment. A run fails the test only if its failure
- * comes again. JUnit reports the other failed runs as aborted. At the end, the testkit prints what it has tried.
+ * effects. Each further run has new clusters, and meets one thing that production can do at one moment. The runs work in other JVMs, whose
+ * clocks skip idle time. A failure counts only if it comes again in this JVM, in real time. At the end, the testkit prints what it has tried.
  *
- * <p>Threading: the runs follow one another, unless the method has {@code @Execution(CONCURRENT)} and JUnit runs tests in parallel.
+ * <p>Threading: runs in other JVMs overlap if two runs without faults pass side by side. The runs in this JVM follow one another, unless the
+ * method has {@code @Execution(CONCURRENT)} and JUnit runs tests in parallel.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @ExtendWith(ExploreRuns.class)
 public @interface ExploreTest {
 
-    /** {@return after how many seconds no further case begins; with 0, the setting {@code embeddedcluster.explore.seconds} decides, or else 60} */
+    /** {@return after how many seconds of real time no further case begins; with 0, the setting {@code embeddedcluster.explore.seconds} decides, or else 60} */
     int seconds() default 0;
 
     /** {@return the seed of the clusters of all runs; 0 for a random seed} */

@@ -120,7 +120,7 @@ class ExploreCommandTest {
         assertThat(found.status()).isOne();
         assertThat(found.output())
                 .contains(
-                        "the count is :2. Found in run 3",
+                        "the count is :2. Found in run 4",
                         "\nFault: just after INCR of key count (call 1), ",
                         "\n--fault \"lose-answer at INCR of key count, call 1\"\n")
                 // A silence of some seconds raises a suspicion, and no test may assert an upper bound on real time.

@@ -5,6 +5,7 @@ import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.explore.Shard;
 import io.embeddedcluster.internal.explore.Trial;
@@ -32,7 +33,8 @@ final class ExploredRun implements Measurement {
 
     @Override
     public void measure(Peer peer, Figures figures) {
-        ExplorationSpec spec = new ExplorationSpec("benchmark", Duration.ofMinutes(1), 0, OTHER_FAULTS, Shard.WHOLE, 1);
+        ExplorationSpec spec =
+                new ExplorationSpec("benchmark", Duration.ofMinutes(1), 0, OTHER_FAULTS, Shard.WHOLE, 1, false);
         for (int count = 0; count < EXPLORATIONS; count++) {
             if (Exploration.summarize(spec, this::execute).isEmpty()) {
                 throw new IllegalStateException("the application fails without faults");
@@ -46,7 +48,7 @@ final class ExploredRun implements Measurement {
                         .toArray());
     }
 
-    private CompletableFuture<?> execute(Run run, long seed) {
+    private CompletableFuture<Outcome> execute(Run run, long seed) {
         long begin = System.nanoTime();
         try (Cluster cluster = Cluster.builder()
                         .brokers(3)
@@ -62,7 +64,7 @@ final class ExploredRun implements Measurement {
         if (run.hasFaults()) {
             ownNanos.add(System.nanoTime() - begin - applicationNanos);
         }
-        return CompletableFuture.completedFuture(run);
+        return CompletableFuture.completedFuture(run.outcome());
     }
 
     private final class Writing implements Trial {

@@ -1,21 +1,23 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.EarlierResults;
+import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
+import io.embeddedcluster.internal.explore.ResultFiles;
+import io.embeddedcluster.internal.explore.Runner;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Reads the settings of explorations from JUnit, and reports their results to JUnit. */
-final class JunitExplorations {
-
-    private JunitExplorations() {}
+/** The exploration of one test of JUnit, with its settings, its workers and its files. It serves {@code @ExploreTest} and the switch alike. */
+record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSettings workers) {
 
     /** @throws IllegalArgumentException if a setting is wrong */
-    static ExplorationSpec spec(ExtensionContext test, ExploreTemplate.Attributes attributes, int parallelism) {
-        return ExplorationSpec.of(
+    static JunitExploration of(ExtensionContext test, ExploreTemplate.Attributes attributes, int parallelism) {
+        ExplorationSpec spec = ExplorationSpec.of(
                 name(test),
                 key -> key.equals(ExplorationSpec.SECONDS) && attributes.seconds() != 0
                         ? Optional.of(Integer.toString(attributes.seconds()))
@@ -23,6 +25,7 @@ final class JunitExplorations {
                 attributes.seed(),
                 attributes.except(),
                 parallelism);
+        return new JunitExploration(test, spec, WorkerSettings.of(key -> setting(test, key)));
     }
 
     static Optional<String> setting(ExtensionContext context, String name) {
@@ -42,12 +45,33 @@ final class JunitExplorations {
     }
 
     /**
+     * As {@link Exploration#run}.
+     *
+     * @param keepsClass as in {@link WorkerOrders.ExploredTest}
+     */
+    Optional<Explored> run(Runner own, boolean keepsClass) {
+        return new Exploration(
+                        spec,
+                        own,
+                        workers.hasWorkers()
+                                ? Optional.of(new JunitWorkers(test, workers, keepsClass))
+                                : Optional.empty(),
+                        EarlierResults.read(files(), spec.shard()),
+                        System.out::println)
+                .run();
+    }
+
+    private ResultFiles files() {
+        return ending -> FailureFile.of(test, ending);
+    }
+
+    /**
      * Writes the files, and prints the summary.
      *
      * @param reporter gets the summary as the report entry {@code exploration}
      */
-    static void publish(Explored explored, ExtensionContext test, ExtensionContext reporter) {
-        String text = explored.write(ending -> FailureFile.of(test, ending));
+    void publish(Explored explored, ExtensionContext reporter) {
+        String text = explored.write(files());
         System.out.println(text); // many tests have no logger
         reporter.publishReportEntry("exploration", text);
     }

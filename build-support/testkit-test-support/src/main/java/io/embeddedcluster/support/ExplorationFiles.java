@@ -1,0 +1,27 @@
+package io.embeddedcluster.support;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The results that explorations keep for the next build. */
+public final class ExplorationFiles {
+
+    private ExplorationFiles() {}
+
+    /** Deletes the results of a class, so that its next exploration begins with the most promising case. Returns the class. */
+    public static Class<?> forget(Class<?> testCase) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                Files.createDirectories(Path.of("target", "surefire-reports")),
+                testCase.getName() + ".*.exploration.json")) {
+            for (Path file : files) {
+                Files.deleteIfExists(file);
+            }
+            return testCase;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.embeddedcluster.corpus;
+
+import io.embeddedcluster.corpus.Ledger.Measure;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * The entries that the tests of the corpus run. {@code -Dcorpus=Commit} selects the entries whose full names match this pattern. {@code
+ * -Dcorpus.tries=20} sets how often a twin and the printed code run.
+ */
+final class Corpus {
+
+    static final String ENTRIES = "io.embeddedcluster.corpus.Corpus#entries";
+    static final int TRIES = Integer.getInteger("corpus.tries", 1);
+
+    private Corpus() {}
+
+    static List<Class<?>> entries() {
+        Pattern wanted = Pattern.compile(System.getProperty("corpus", ""));
+        return ReflectionSupport.findAllClassesInPackage(
+                        Entry.class.getPackageName(),
+                        type -> Entry.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers()),
+                        name -> wanted.matcher(name).find())
+                .stream()
+                .sorted(Comparator.comparing(Class::getName))
+                .toList();
+    }
+
+    static void note(Class<?> entry, Measure measure, Outcome outcome, boolean isYes) throws IOException {
+        Ledger.add(entry, measure, isYes ? "yes" : "no", outcome.reasons());
+    }
+}

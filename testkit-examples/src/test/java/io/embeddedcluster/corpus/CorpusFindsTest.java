@@ -1,0 +1,35 @@
+package io.embeddedcluster.corpus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.corpus.Ledger.Measure;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Explores each wrong application with the defaults. It waits for most of its time, while it shows the finds, so the twins run beside it. */
+@Tag("soak")
+class CorpusFindsTest {
+
+    private static final Pattern SECONDS = Pattern.compile("confirmed after (\\d+) s");
+
+    @ParameterizedTest
+    @MethodSource(Corpus.ENTRIES)
+    void wrongApplicationIsFound(Class<?> entry) throws IOException {
+        List<String> finds = Outcome.of(entry, Variant.WRONG, Map.of()).failures().stream()
+                .map(failure -> String.valueOf(failure.getMessage()))
+                .toList();
+
+        String seconds = SECONDS.matcher(String.join("", finds))
+                .results()
+                .map(time -> time.group(1))
+                .findFirst()
+                .orElse("no");
+        Ledger.add(entry, Measure.FIND, seconds, finds);
+        assertThat(finds).as(entry.getName()).singleElement().asString().contains("\nFault: ");
+    }
+}

@@ -1,0 +1,134 @@
+package io.embeddedcluster.redis.junit;
+
+import static io.embeddedcluster.redis.junit.Explorations.failures;
+import static io.embeddedcluster.redis.junit.Explorations.isWorker;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+
+/** A test that cannot run in the fastest way runs in the next simpler way, and its summary says why. */
+@Timeout(300)
+@Tag("comparison")
+class CalibrationTest {
+
+    private static final String TWO = "embeddedcluster.explore.workers=2";
+
+    private static String summaryOfGreen(Class<?> testCase, String... settings) {
+        EngineExecutionResults results = run(testCase, settings);
+        assertThat(failures(results)).isEmpty();
+        assertThat(summary(results)).contains("  1 passed\n");
+        return summary(results);
+    }
+
+    @EmbeddedRedis(cluster = false)
+    abstract static class Cart {
+        @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            retrying(redis, client -> client.sadd("cart", "coat"));
+        }
+    }
+
+    @Test
+    void runsThatShareAFileFollowOneAnother() {
+        assertThat(summaryOfGreen(LockingTestCase.class, TWO))
+                .contains("The cases run in one worker, with skipped time, because two runs fail side by side (")
+                .contains("the lock of the file");
+    }
+
+    static class LockingTestCase extends Cart {
+        private FileChannel file;
+
+        @BeforeEach
+        void lock() throws IOException {
+            file = FileChannel.open(
+                    Path.of("target", "cart.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            assertThat(file.tryLock()).as("the lock of the file").isNotNull();
+        }
+
+        @AfterEach
+        void unlock() throws IOException {
+            file.close();
+        }
+    }
+
+    @Test
+    void runsThatShareAServerFollowOneAnotherAlthoughTheyPassSideBySide() {
+        assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
+        try (RedisCluster database = RedisCluster.builder().singleServer().start()) {
+            String address = DatabaseTestCase.ADDRESS + "=" + database.addresses();
+
+            assertThat(summaryOfGreen(DatabaseTestCase.class, address))
+                    .contains("in one worker, with skipped time, because the test uses a server in another process");
+            assertThat(summaryOfGreen(DatabaseTestCase.class, address, TWO)).doesNotContain("The cases run");
+        }
+    }
+
+    static class DatabaseTestCase extends Cart {
+        private static final String ADDRESS = "database.address";
+
+        @RegisterExtension
+        private final BeforeEachCallback setup = context -> {
+            try (Jedis database = new Jedis(
+                    HostAndPort.from(context.getConfigurationParameter(ADDRESS).orElseThrow()))) {
+                database.flushAll();
+            }
+        };
+    }
+
+    @Test
+    void testThatNoticesSkippedTimeGetsRealTime() {
+        assertThat(summaryOfGreen(PunctualTestCase.class, TWO))
+                .contains("The cases run in 2 workers, in real time, because the test fails with skipped time (");
+    }
+
+    /** It stands for a test that compares its clock with the clock of a database. */
+    static class PunctualTestCase extends Cart {
+        @BeforeEach
+        void compareClocks() throws InterruptedException {
+            if (ManagementFactory.getRuntimeMXBean()
+                    .getInputArguments()
+                    .toString()
+                    .contains("-Xbootclasspath/a:")) {
+                Thread.sleep(Duration.ofMinutes(10).toMillis());
+            }
+            RuntimeMXBean jvm = ManagementFactory.getRuntimeMXBean();
+            assertThat(System.currentTimeMillis() - jvm.getStartTime() - jvm.getUptime())
+                    .isLessThan(Duration.ofMinutes(5).toMillis());
+        }
+    }
+
+    @Test
+    void testThatFailsInEachWorkerRunsInItsOwnJvm() {
+        assertThat(summaryOfGreen(HomeboundTestCase.class, "embeddedcluster.explore.workers=1"))
+                .contains("The cases run one at a time, in real time, because the test fails in a worker (");
+    }
+
+    static class HomeboundTestCase extends Cart {
+        @BeforeEach
+        void needsItsJvm() {
+            assertThat(isWorker()).isFalse();
+        }
+    }
+}

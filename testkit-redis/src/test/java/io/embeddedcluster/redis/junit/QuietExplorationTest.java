@@ -1,0 +1,68 @@
+package io.embeddedcluster.redis.junit;
+
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The console shows one line of progress, the summary, and the output of a run that has failed. */
+@Timeout(300)
+@Tag("slow")
+@Isolated("replaces the standard output")
+class QuietExplorationTest {
+
+    private static final String CHATTER = "the application has started";
+
+    private static List<String> output(Class<?> testCase, String... settings) {
+        PrintStream console = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            run(testCase, settings);
+        } finally {
+            System.setOut(console);
+        }
+        return printed.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    @Test
+    void onlyAFailedRunPrintsItsOutput() {
+        List<String> green = output(GreenTestCase.class);
+
+        assertThat(green.get(0))
+                .matches("Exploring .*GreenTestCase#test: 1 cases, in .*, with skipped time, for up to 60 s");
+        assertThat(green.get(1)).startsWith("Exploration of ");
+        assertThat(green).doesNotContain(CHATTER);
+        assertThat(output(GreenTestCase.class, "embeddedcluster.explore.workers=0"))
+                .doesNotContain(CHATTER);
+        assertThat(output(RedTestCase.class)).containsOnlyOnce(CHATTER);
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class GreenTestCase {
+        @ExploreTest(except = {"GET", "close", "late", "outage", "answer", "restart", "then"})
+        void test(RedisCluster redis) {
+            System.out.println(CHATTER);
+            counts(redis);
+        }
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class RedTestCase {
+        @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            System.out.println(CHATTER);
+            counts(redis);
+        }
+    }
+}

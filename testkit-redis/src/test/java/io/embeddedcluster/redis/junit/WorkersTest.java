@@ -1,0 +1,269 @@
+package io.embeddedcluster.redis.junit;
+
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.failures;
+import static io.embeddedcluster.redis.junit.Explorations.isWorker;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** What runs in a worker, and what runs in the test's own JVM. */
+@Timeout(300)
+class WorkersTest {
+
+    private static final String TWO = "embeddedcluster.explore.workers=2";
+
+    private static List<String> invocations(EngineExecutionResults results) {
+        return results.testEvents().started().stream()
+                .map(event -> event.getTestDescriptor().getDisplayName())
+                .toList();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("versions")
+    void findIsShownOnceInTheOwnJvm() {
+        EngineExecutionResults results = run(CounterTestCase.class, TWO);
+
+        assertThat(invocations(results)).containsExactly("lose-answer at the middle INCR of key count, again");
+        assertThat(CounterTestCase.RUNS).hasSize(1);
+        assertThat(failures(results)).singleElement().satisfies(failure -> {
+            assertThat(failure.getCause()).isInstanceOf(AssertionError.class).hasMessageContaining("[count]");
+            assertThat(failure.getSuppressed())
+                    .anyMatch(note -> note.getMessage().contains("Picture of the run: "));
+        });
+        assertThat(summary(results)).doesNotContain("The cases run", "not tried: lose-request");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class CounterTestCase {
+        private static final List<RedisCluster> RUNS = new CopyOnWriteArrayList<>();
+
+        @ExploreTest(except = {"GET", "close", "late", "restart", "then"})
+        void test(RedisCluster redis) {
+            RUNS.add(redis);
+            counts(redis);
+        }
+    }
+
+    @Test
+    @Tag("comparison")
+    void greenTestRunsOnceAsAnOrdinaryTestUnlessItIsLong() {
+        assertThat(invocations(run(QuickTestCase.class, TWO))).containsExactly("without faults");
+
+        EngineExecutionResults results = run(PatientTestCase.class, TWO);
+
+        assertThat(invocations(results)).containsExactly("without faults, in a worker");
+        assertThat(failures(results)).isEmpty();
+        assertThat(summary(results)).contains("  3 passed\n");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class QuickTestCase {
+        @ExploreTest(except = {"late", "outage", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            retrying(redis, client -> client.sadd("cart", "coat"));
+        }
+    }
+
+    /** Its timer is longer than the deadline of the outer test. */
+    @EmbeddedRedis(cluster = false)
+    static class PatientTestCase {
+        @ExploreTest(except = {"late", "outage", "restart", "loading", "then"})
+        void test(RedisCluster redis) throws InterruptedException {
+            TimeUnit.SECONDS.sleep(301);
+            retrying(redis, client -> client.sadd("cart", "coat"));
+        }
+
+        @AfterEach
+        void runsOnlyBesideTheTest() {
+            assertThat(isWorker()).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void findThatNeedsMinutesIsReportedFromItsWorker() {
+        EngineExecutionResults results = run(LateBugTestCase.class, TWO);
+
+        assertThat(invocations(results)).containsExactly("lose-answer at the middle INCR of key count, in a worker");
+        assertThat(failures(results)).singleElement().satisfies(failure -> {
+            assertThat(failure).hasMessageContainingAll("but was: \"2\"", ".inject(\"lose-answer\");");
+            assertThat(failure.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(LateBugTestCase.class.getName()));
+            assertThat(failure.getSuppressed())
+                    .extracting(Throwable::getMessage)
+                    .anyMatch(note -> note.contains("So the testkit reports it from a worker"))
+                    .anyMatch(note -> note.contains("Picture of the run: "));
+        });
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class LateBugTestCase {
+        @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) throws InterruptedException {
+            TimeUnit.SECONDS.sleep(301);
+            counts(redis);
+        }
+    }
+
+    @Test
+    @Tag("comparison")
+    void workerThatEndsOrHangsCostsOneCase() {
+        for (String end : List.of("exit", "memory", "hang")) {
+            EngineExecutionResults results = run(FatalTestCase.class, TWO, FatalTestCase.END + "=" + end);
+
+            assertThat(failures(results)).isEmpty();
+            assertThat(summary(results))
+                    .contains(
+                            "  no result: lose-answer [1]\n",
+                            "  passed: lose-request [1]",
+                            "The case lose-answer at the middle SADD of key cart has no result, because its "
+                                    + switch (end) {
+                                        case "exit" -> "worker has ended with status 7.";
+                                        case "memory" -> "worker has run out of memory.";
+                                        default -> "test has not ended";
+                                    });
+        }
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class FatalTestCase {
+        private static final String END = "fatal.end";
+
+        @RegisterExtension
+        private final BeforeEachCallback setup =
+                context -> end = context.getConfigurationParameter(END).orElseThrow();
+
+        private String end;
+
+        @ExploreTest(except = {"close", "late", "outage", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            redis.await().until("the cart has the coat", () -> {
+                try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
+                    return client.sadd("cart", "coat") == 1 || die();
+                } catch (JedisException failed) {
+                    return false;
+                }
+            });
+        }
+
+        @SuppressWarnings("SystemExitOutsideMain") // as an application can
+        private boolean die() {
+            if (end.equals("exit")) {
+                System.exit(7);
+            }
+            return end.equals("memory")
+                    ? new long[Integer.MAX_VALUE].length > 0
+                    : new CompletableFuture<Boolean>().join();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void classThatKeepsItsClusterIsExploredWhenItHasEnded() {
+        for (Class<?> testCase : List.of(StaticFieldTestCase.class, PerClassTestCase.class)) {
+            EngineExecutionResults results = run(testCase, TWO);
+
+            results.testEvents().assertStatistics(tests -> tests.started(1).succeeded(1));
+            assertThat(failures(results)).singleElement().asString().contains("but was: \"2\". Found in run ");
+            assertThat(summary(results)).contains("TestCase#test: ").doesNotContain("The cases run");
+        }
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class StaticFieldTestCase {
+        @RedisResource
+        private static RedisCluster redis;
+
+        @BeforeAll
+        static void fill() {
+            retrying(redis, client -> client.set("count", "0"));
+        }
+
+        @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
+        void test() {
+            counts(redis);
+        }
+    }
+
+    @EmbeddedRedis(cluster = false)
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class PerClassTestCase {
+        private int runCount;
+
+        @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            assertThat(++runCount).isOne();
+            counts(redis);
+        }
+    }
+
+    @Test
+    @Tag("comparison")
+    void methodAfterAllTestsSeesAllRunsUnlessTheUserAsksForWorkers() {
+        EngineExecutionResults inOwnJvm = run(TallyTestCase.class);
+
+        assertThat(TallyTestCase.TALLIES).containsExactly(3);
+        assertThat(summary(inOwnJvm))
+                .contains("The cases run one at a time, in real time, because the class has an @AfterAll method");
+
+        EngineExecutionResults inWorkers = run(TallyTestCase.class, TWO);
+
+        assertThat(TallyTestCase.TALLIES).containsExactly(3, 1);
+        assertThat(summary(inWorkers)).contains("  1 passed\n").doesNotContain("The cases run");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class TallyTestCase {
+        private static final List<Integer> TALLIES = new CopyOnWriteArrayList<>();
+        private static final List<RedisCluster> RUNS = new CopyOnWriteArrayList<>();
+
+        @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            RUNS.add(redis);
+            retrying(redis, client -> client.sadd("cart", "coat"));
+        }
+
+        @AfterAll
+        static void tally() {
+            TALLIES.add(RUNS.size());
+            RUNS.clear();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void wrongSettingsAreRefused() {
+        String prefix = "embeddedcluster.explore.";
+
+        assertThat(failures(run(QuickTestCase.class, prefix + "workers=many")).get(0))
+                .hasMessageContaining("workers: many (expected: 0 to 64)");
+        assertThat(failures(run(QuickTestCase.class, prefix + "time=fast")).get(0))
+                .hasMessageContaining("time: fast (expected: skipped or real)");
+        assertThat(failures(run(QuickTestCase.class, prefix + "time=skipped", prefix + "workers=0"))
+                        .get(0))
+                .hasMessageContaining("time: skipped with 0 workers (expected: ");
+    }
+}

@@ -1,0 +1,86 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.host.RandomStreams;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the last exploration of a test has left in its file. It decides the order of the cases, so that each build gets further. A result of this file
+ * never counts as a result of the present exploration.
+ *
+ * @param rows by the name of the case
+ * @param damage why the file could not be read
+ */
+public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> damage) {
+
+    /** The results of a test that was never explored. */
+    public static final EarlierResults NONE = new EarlierResults(Map.of(), Optional.empty());
+
+    /** The most promising cases come first with each seed. */
+    private static final int FIXED_CASES = 8;
+
+    /** Reads the file of the last exploration, if there is one. */
+    public static EarlierResults read(ResultFiles files, Shard shard) {
+        try {
+            Path file = files.summary(shard);
+            return Files.exists(file) ? of(SummaryFile.read(file)) : NONE;
+        } catch (IOException | IllegalArgumentException damage) {
+            return new EarlierResults(
+                    Map.of(), Optional.of("The earlier results could not be read: " + damage.getMessage()));
+        }
+    }
+
+    private static EarlierResults of(Summary summary) {
+        Map<String, Summary.Row> rows = new HashMap<>();
+        summary.rows().forEach(row -> rows.put(row.name(), row));
+        return new EarlierResults(rows, Optional.empty());
+    }
+
+    /** {@return the row of a case in the present exploration, which remembers when the case was tried last} */
+    Summary.Row row(Case planned, Outcome outcome) {
+        return new Summary.Row(
+                planned.name(),
+                planned.aims(),
+                outcome.result(),
+                outcome.text(),
+                outcome.result() == Result.NOT_TRIED ? triedAgo(planned) : 0);
+    }
+
+    /** {@return how many explorations before the present one the case was tried last; 0 if it was never tried} */
+    private int triedAgo(Case planned) {
+        Summary.Row row = rows.get(planned.name());
+        if (row == null || row.result() == Result.SPARED) {
+            return 0;
+        }
+        return row.result() != Result.NOT_TRIED ? 1 : row.triedAgo() == 0 ? 0 : row.triedAgo() + 1;
+    }
+
+    /**
+     * Returns the earlier finds, then the cases that were never tried, and then the others, the oldest result first. Among equals, the seed varies the
+     * order of the plan: each case can come early, and a promising case does so more often.
+     */
+    List<Case> order(List<Case> plan, long seed) {
+        RandomGenerator random = new RandomStreams(seed).stream("order of cases");
+        Map<Case, Double> places = new HashMap<>();
+        for (int index = 0; index < plan.size(); index++) {
+            places.put(plan.get(index), index < FIXED_CASES ? index - FIXED_CASES : index * random.nextDouble());
+        }
+        return plan.stream()
+                .sorted(Comparator.comparing((Case planned) -> !wasFound(planned))
+                        .thenComparingInt(planned -> triedAgo(planned) == 0 ? Integer.MIN_VALUE : -triedAgo(planned))
+                        .thenComparingDouble(planned -> places.getOrDefault(planned, 0.0)))
+                .toList();
+    }
+
+    private boolean wasFound(Case planned) {
+        Summary.Row row = rows.get(planned.name());
+        return row != null && row.result() == Result.FOUND;
+    }
+}

@@ -1,0 +1,69 @@
+package io.embeddedcluster.internal.explore;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Begins and counts the runs of one exploration, and gives all of them the seed of the first run that has passed. Threading: one thread. */
+final class Runs {
+
+    /** A run ends by its own deadlines long before this time. */
+    private static final Duration LIMIT = Duration.ofHours(1);
+
+    private long seed;
+    private int count;
+
+    /** @param seed 0 for a random seed */
+    Runs(long seed) {
+        this.seed = seed;
+    }
+
+    int count() {
+        return count;
+    }
+
+    long seed() {
+        return seed;
+    }
+
+    CompletableFuture<Outcome> begin(Runner runner, Run run) {
+        count++;
+        return runner.begin(run, seed);
+    }
+
+    Outcome execute(Runner runner, Run run) {
+        return learnSeed(await(begin(runner, run)));
+    }
+
+    List<Outcome> executeTogether(Runner runner, List<QuietRun> runs) {
+        count += runs.size();
+        return runner.beginTogether(runs, seed).stream()
+                .map(end -> learnSeed(await(end)))
+                .toList();
+    }
+
+    private Outcome learnSeed(Outcome outcome) {
+        if (seed == 0) {
+            seed = outcome.baseline().map(Baseline::seed).orElse(0L);
+        }
+        return outcome;
+    }
+
+    static <T> T await(CompletableFuture<T> end) {
+        try {
+            return end.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for a run of the exploration", e);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("a run of the exploration has not ended within " + LIMIT, e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(
+                    Objects.requireNonNullElse(e.getCause(), e).getMessage(), e.getCause());
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.embeddedcluster.internal.explore;
+
+import java.util.Optional;
+
+/** The JVMs in which the cases of one exploration run. Threading: the thread of the exploration. */
+public interface Workers {
+
+    /** {@return why the test must not run in a worker, if this is known without a run} */
+    Optional<String> obstacle();
+
+    /** {@return how many workers the user has asked for, or the machine carries} */
+    int count();
+
+    /** {@return whether the user has set their number} */
+    boolean isCountGiven();
+
+    /** {@return whether the user lets them skip idle time} */
+    boolean maySkipTime();
+
+    /** {@return a runner that gives each open run a worker, and prefers the worker whose run has ended last} */
+    Runner runner(boolean skipsTime);
+
+    /** {@return whether a server in another process has answered one of the runs so far} */
+    boolean haveUsedOtherProcess();
+
+    /** {@return a sentence that says why a worker could not skip time} */
+    Optional<String> remark();
+
+    /** Ends all workers, so that they keep no port and no file. The next run gets a new worker. */
+    void discard();
+
+    /** Lets later explorations use the workers. No run must be open. */
+    void keep();
+}

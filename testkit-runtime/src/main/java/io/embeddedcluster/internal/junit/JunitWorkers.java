@@ -1,0 +1,216 @@
+package io.embeddedcluster.internal.junit;
+
+import io.embeddedcluster.internal.explore.Outcome;
+import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.explore.Runner;
+import io.embeddedcluster.internal.explore.Workers;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.junit.WorkerOrders.Executed;
+import io.embeddedcluster.internal.worker.WorkerCommand;
+import io.embeddedcluster.internal.worker.WorkerJvm;
+import io.embeddedcluster.internal.worker.WorkerLostException;
+import io.embeddedcluster.internal.worker.WorkerPool;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** The workers of one explored test of JUnit. Threading: the thread of the exploration; each open run has a thread that waits for its worker. */
+final class JunitWorkers implements Workers {
+
+    /** A build tool can load these classes from its own jars. */
+    private static final List<String> OF_JUNIT = List.of(
+            "org.junit.platform.launcher.Launcher",
+            "org.junit.platform.engine.TestEngine",
+            "org.junit.jupiter.engine.JupiterTestEngine");
+
+    /** These properties describe one JVM, and not its tests. */
+    private static final Set<String> NOT_COPIED = Set.of("sun.java.command", "jdk.boot.class.path.append");
+
+    private static final Duration END_LIMIT = Duration.ofMinutes(1);
+    private static final int MOST_FRAMES = 30;
+
+    private final ExtensionContext context;
+    private final WorkerSettings settings;
+    private final WorkerOrders.ExploredTest test;
+    private final int count;
+    private final Deque<WorkerJvm> idle = new ConcurrentLinkedDeque<>();
+    private final Set<WorkerJvm> busy = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<String> againstJumps = new AtomicReference<>("");
+    private volatile boolean haveUsedOtherProcess;
+
+    /** @param keepsClass as in {@link WorkerOrders.ExploredTest} */
+    JunitWorkers(ExtensionContext context, WorkerSettings settings, boolean keepsClass) {
+        this.context = context;
+        this.settings = settings;
+        this.count = settings.count().orElseGet(WorkerPool.SHARED::freeCount);
+        Map<String, String> properties = System.getProperties().stringPropertyNames().stream()
+                .filter(name -> !NOT_COPIED.contains(name))
+                .collect(Collectors.toMap(Function.identity(), name -> System.getProperty(name, "")));
+        this.test = new WorkerOrders.ExploredTest(context.getUniqueId(), keepsClass, properties);
+    }
+
+    /** Such a method can check what all runs have left in static fields. In a worker, it could also destroy a table that later tests need. */
+    @Override
+    public Optional<String> obstacle() {
+        return Optional.of("the class has an @AfterAll method, which may need all runs in its JVM; if it does not, set "
+                        + WorkerSettings.WORKERS)
+                .filter(any -> test.keepsClass() && TestAnnotations.hasAfterAll(context));
+    }
+
+    @Override
+    public int count() {
+        return count;
+    }
+
+    @Override
+    public boolean isCountGiven() {
+        return settings.count().isPresent();
+    }
+
+    @Override
+    public boolean maySkipTime() {
+        return settings.skipsTime();
+    }
+
+    @Override
+    public Runner runner(boolean skipsTime) {
+        List<Class<?>> needed = Stream.concat(
+                        Stream.of(context.getRequiredTestClass()),
+                        OF_JUNIT.stream().flatMap(name -> ReflectionSupport.tryToLoadClass(name).toOptional().stream()))
+                .toList();
+        WorkerCommand command = WorkerCommand.of(WorkerMain.class, needed, skipsTime);
+        return new Runner() {
+            @Override
+            public CompletableFuture<Outcome> begin(Run run, long seed) {
+                return JunitWorkers.this.begin(command, new Execute(test, run, seed, false), new CountDownLatch(0));
+            }
+
+            @Override
+            public List<CompletableFuture<Outcome>> beginTogether(List<? extends Run> runs, long seed) {
+                CountDownLatch meeting = new CountDownLatch(runs.size());
+                return runs.stream()
+                        .map(run -> JunitWorkers.this.begin(command, new Execute(test, run, seed, true), meeting))
+                        .toList();
+            }
+        };
+    }
+
+    private CompletableFuture<Outcome> begin(WorkerCommand command, Execute order, CountDownLatch meeting) {
+        CompletableFuture<Outcome> end;
+        try {
+            WorkerJvm warm = idle.pollFirst();
+            WorkerJvm worker = warm == null ? WorkerPool.SHARED.take(command) : warm;
+            busy.add(worker);
+            end = CompletableFuture.supplyAsync(() -> execute(worker, order, meeting), work -> {
+                Thread thread = new Thread(work, "embedded-cluster-run");
+                thread.setDaemon(true);
+                thread.start();
+            });
+        } catch (WorkerLostException lost) {
+            end = CompletableFuture.completedFuture(Outcome.lost(String.valueOf(lost.getMessage())));
+        }
+        return end.whenComplete((outcome, problem) -> meeting.countDown());
+    }
+
+    private Outcome execute(WorkerJvm worker, Execute order, CountDownLatch meeting) {
+        Duration limit = order.run().limit();
+        boolean isUsable = false;
+        try {
+            Serializable answer = worker.order(order, question -> reply(question, meeting, limit), limit);
+            if (answer instanceof WorkerOrders.Hangs hangs) {
+                printOutput(order.run(), worker, hangs.stack());
+                return Outcome.lost("its test has not ended, although its worker has skipped a long time");
+            }
+            Executed executed = (Executed) answer;
+            againstJumps.compareAndSet("", executed.obstacle());
+            if (executed.hasUsedOtherProcess()) {
+                haveUsedOtherProcess = true;
+            }
+            if (executed.outcome().report().isPresent()) {
+                printOutput(order.run(), worker, List.of());
+            }
+            isUsable = !executed.isSpoiled() && executed.outcome().leavesWorkerUsable(order.run());
+            return executed.outcome();
+        } catch (WorkerLostException lost) {
+            printOutput(order.run(), worker, List.of());
+            return Outcome.lost(String.valueOf(lost.getMessage()));
+        } finally {
+            if (busy.remove(worker) && isUsable) {
+                idle.addFirst(worker);
+            } else {
+                WorkerPool.SHARED.end(List.of(worker));
+            }
+        }
+    }
+
+    private Serializable reply(Serializable question, CountDownLatch meeting, Duration limit) {
+        if (question instanceof WorkerOrders.Parameter parameter) {
+            return new ArrayList<>(
+                    context.getConfigurationParameter(parameter.key()).stream().toList());
+        }
+        meeting.countDown();
+        return UninterruptibleWait.on(meeting, limit);
+    }
+
+    private static void printOutput(Run run, WorkerJvm worker, List<StackTraceElement> stack) {
+        List<String> lines = Stream.concat(
+                        worker.output().stream(),
+                        stack.stream().limit(MOST_FRAMES).map(frame -> "\tat " + frame))
+                .toList();
+        if (!lines.isEmpty()) {
+            System.out.println(
+                    "The last output of the worker in the run \"" + run.name() + "\":\n" + String.join("\n", lines));
+        }
+    }
+
+    @Override
+    public boolean haveUsedOtherProcess() {
+        return haveUsedOtherProcess;
+    }
+
+    @Override
+    public Optional<String> remark() {
+        return Optional.ofNullable(againstJumps.get())
+                .filter(text -> !text.isEmpty())
+                .map(text -> "The workers could not skip all idle time, because " + text + ".");
+    }
+
+    @Override
+    public void discard() {
+        List<WorkerJvm> all = Stream.concat(idle.stream(), busy.stream()).toList();
+        idle.clear();
+        busy.clear();
+        WorkerPool.SHARED.end(all);
+    }
+
+    @Override
+    public void keep() {
+        for (WorkerJvm worker = idle.poll(); worker != null; worker = idle.poll()) {
+            try {
+                Serializable unusedAnswer = worker.order(
+                        new WorkerOrders.EndTest(),
+                        question -> reply(question, new CountDownLatch(0), END_LIMIT),
+                        END_LIMIT);
+                WorkerPool.SHARED.giveBack(worker);
+            } catch (WorkerLostException lost) {
+                WorkerPool.SHARED.end(List.of(worker));
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.embeddedcluster.internal.junit;
+
+import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.explore.Outcome;
+import io.embeddedcluster.internal.explore.QuietRun;
+import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.worker.Leftovers;
+import io.embeddedcluster.internal.worker.ParentJvm;
+import io.embeddedcluster.internal.worker.SkippedTime;
+import java.io.Serializable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+
+/** The program of a worker: executes the runs that the test's JVM orders, each in a JUnit of its own. Threading: the main thread. */
+final class WorkerMain {
+
+    /** The configuration parameter with which a test template learns that its invocations come from the test's JVM. */
+    private static final String KEY = WorkerMain.class.getName();
+
+    /** Skipped time is cheap. So a run gets this multiple of its limit on the worker's clock. */
+    private static final int SKIPPED_PER_REAL_TIME = 5;
+
+    private static @Nullable WorkerMain running;
+
+    private final ParentJvm parent = new ParentJvm();
+    private final Leftovers leftovers = new Leftovers();
+    private final Properties ownProperties = (Properties) System.getProperties().clone();
+    private final Map<String, Optional<String>> parameters = new ConcurrentHashMap<>();
+    private final ScheduledThreadPoolExecutor alarms =
+            new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "embedded-cluster-alarm"));
+    private Optional<WorkerOrders.ExploredTest> test = Optional.empty();
+    private Optional<ScheduledFuture<?>> alarm = Optional.empty();
+
+    /** The order that has no answer yet. */
+    private Serializable order = new WorkerOrders.EndTest();
+
+    private WorkerMain() {
+        alarms.setRemoveOnCancelPolicy(true);
+    }
+
+    public static void main(String[] arguments) {
+        running = new WorkerMain();
+        try {
+            running.serve();
+        } catch (RuntimeException | Error problem) {
+            problem.printStackTrace();
+            System.exit(1);
+        }
+    }
+
+    /** {@return the worker, if it executes the invocations of this test template} */
+    static Optional<WorkerMain> of(ExtensionContext template) {
+        return template.getConfigurationParameter(KEY).map(any -> running);
+    }
+
+    private void serve() {
+        takeOrder();
+        while (true) {
+            if (!(order instanceof Execute execute)) {
+                test = Optional.empty();
+                answer(order);
+            } else if (execute.test().keepsClass()) {
+                Optional<Throwable> failure =
+                        SecondJunit.execute(execute.test().id(), Map.of(KEY, ""), this::parameter);
+                if (order instanceof Execute unexecuted) {
+                    answer(unexecuted, Optional.empty(), failure);
+                }
+            } else {
+                NestedRun nested = NestedRun.execute(
+                        execute.run(), execute.test().id(), execute.seed(), this::parameter, () -> meet(execute));
+                answer(execute, nested.find().map(Throwable.class::cast), nested.otherFailure());
+            }
+        }
+    }
+
+    /** Gives JUnit one invocation for each order, until the exploration ends. */
+    void invoke(FreshRuns runs, Consumer<TestTemplateInvocationContext> junit) {
+        while (order instanceof Execute execute) {
+            runs.beginRun(execute.seed());
+            RunInvocation invocation = new RunInvocation(execute.run(), () -> meet(execute));
+            junit.accept(invocation);
+            runs.replaceClustersOfOwner(0);
+            answer(execute, invocation.find(), invocation.otherFailure());
+        }
+    }
+
+    private void takeOrder() {
+        order = parent.nextOrder();
+        if (order instanceof Execute execute) {
+            if (!test.equals(Optional.of(execute.test()))) {
+                begin(execute.test());
+            }
+            if (execute.seed() != 0) {
+                // Spring reads the seed before any extension can give it.
+                System.setProperty(ConfigurationParameters.WORLD_SEED, Long.toString(execute.seed()));
+            }
+            Thread main = Thread.currentThread();
+            alarm = Optional.of(alarms.schedule(
+                    () -> parent.answer(new WorkerOrders.Hangs(List.of(main.getStackTrace()))),
+                    execute.run().limit().toMillis() * SKIPPED_PER_REAL_TIME,
+                    TimeUnit.MILLISECONDS));
+        }
+    }
+
+    private void begin(WorkerOrders.ExploredTest next) {
+        test = Optional.of(next);
+        parameters.clear();
+        Map<Object, Object> properties = new HashMap<>(ownProperties);
+        properties.putAll(next.properties());
+        System.getProperties().putAll(properties);
+        System.getProperties().keySet().retainAll(properties.keySet());
+    }
+
+    private Optional<String> parameter(String key) {
+        return parameters.computeIfAbsent(
+                key,
+                same -> ((List<?>) parent.ask(new WorkerOrders.Parameter(key)))
+                        .stream().map(String.class::cast).findFirst());
+    }
+
+    private void meet(Execute execute) {
+        if (execute.meetsOthers()) {
+            Serializable unusedReply = parent.ask(new WorkerOrders.Ready());
+        }
+    }
+
+    private void answer(Execute execute, Optional<Throwable> find, Optional<Throwable> otherFailure) {
+        Outcome outcome = execute.run().outcome();
+        if (find.isPresent()) {
+            outcome = outcome.withReport(portable(find.get()));
+        } else if (otherFailure.isPresent() || !outcome.hasBegun()) {
+            outcome = Outcome.failedOutside(
+                    otherFailure.map(QuietRun::causeInOneLine).orElse("the test does not run"));
+        }
+        answer(new WorkerOrders.Executed(
+                outcome, SkippedTime.takeObstacle(), SkippedTime.takeUseOfOtherProcess(), leftovers.spoilWorker()));
+    }
+
+    private void answer(Serializable answer) {
+        alarm.ifPresent(due -> due.cancel(false));
+        parent.answer(answer);
+        takeOrder();
+    }
+
+    /** {@return a copy with only the testkit's own classes, because an exception of the application need not be serializable} */
+    private static AssertionError portable(Throwable report) {
+        AssertionError copy = new AssertionError(report.getMessage());
+        copy.setStackTrace(report.getStackTrace());
+        Stream.concat(Stream.ofNullable(report.getCause()), Stream.of(report.getSuppressed()))
+                .map(other ->
+                        other instanceof Note || other instanceof ClusterAtFailure ? other : new Note(other.toString()))
+                .forEach(copy::addSuppressed);
+        return copy;
+    }
+}

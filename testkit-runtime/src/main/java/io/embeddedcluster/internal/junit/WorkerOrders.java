@@ -1,0 +1,50 @@
+package io.embeddedcluster.internal.junit;
+
+import io.embeddedcluster.internal.explore.Outcome;
+import io.embeddedcluster.internal.explore.Run;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
+
+/** What the test's JVM and its workers say to each other. */
+final class WorkerOrders {
+
+    private WorkerOrders() {}
+
+    /**
+     * The test of an exploration.
+     *
+     * @param id as JUnit names the test
+     * @param keepsClass whether the runs are invocations of one test template, which share the setup of their class
+     * @param properties the system properties of the test's JVM
+     */
+    record ExploredTest(String id, boolean keepsClass, Map<String, String> properties) implements Serializable {}
+
+    /**
+     * The order to execute a run. The worker answers with {@link Executed}.
+     *
+     * @param meetsOthers whether the worker asks {@link Ready} before the test method begins
+     */
+    record Execute(ExploredTest test, Run run, long seed, boolean meetsOthers) implements Serializable {}
+
+    /** The order to end the class of the explored test. The worker answers with the same message. */
+    record EndTest() implements Serializable {}
+
+    /**
+     * The end of a run.
+     *
+     * @param obstacle what has kept the clock from jumping; can be empty
+     * @param isSpoiled whether the worker must not execute another run
+     */
+    record Executed(Outcome outcome, String obstacle, boolean hasUsedOtherProcess, boolean isSpoiled)
+            implements Serializable {}
+
+    /** The answer of a worker whose run has not ended in skipped time either. */
+    record Hangs(List<StackTraceElement> stack) implements Serializable {}
+
+    /** Asks for a configuration parameter, because JUnit cannot list them. The reply is a list with the value, or an empty list. */
+    record Parameter(String key) implements Serializable {}
+
+    /** Says that the test method can begin. The reply comes when the other workers have come as far. */
+    record Ready() implements Serializable {}
+}

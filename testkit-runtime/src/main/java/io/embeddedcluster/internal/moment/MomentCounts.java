@@ -1,0 +1,134 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.hazard.RequestRole;
+import java.io.Serializable;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The moments of one run without faults, under four kinds of names, from the most exact to the widest. A worker sends this record to the test's JVM.
+ *
+ * @param stepCount the number of answers and effects; the counts are complete only up to {@link Census#MOST_STEPS}
+ * @param sources the topics and queues from which a client has received messages
+ * @param lists the lists that have got an effect
+ */
+public record MomentCounts(
+        Map<String, Count> bySubject,
+        Map<String, Count> ofAnyClient,
+        Map<String, Count> wide,
+        Map<String, Count> widest,
+        long stepCount,
+        List<String> sources,
+        List<String> lists)
+        implements Serializable {
+
+    /** If one kind of request of one client has more subjects, all of them are one moment. */
+    private static final int MOST_SUBJECTS = 6;
+
+    /** What a plan must know of a {@link Hazard}. */
+    public record Option(String name, Hazard.Side side, int rank, Set<Hazard.Trait> traits) implements Serializable {
+
+        static Option of(Hazard hazard) {
+            return new Option(hazard.name(), hazard.side(), hazard.rank(), hazard.traits());
+        }
+    }
+
+    /**
+     * One moment.
+     *
+     * @param counts how often each side came, at least
+     * @param hazards what can happen at the moment
+     * @param isInput whether the test itself seems to send the message
+     */
+    public record Moment(
+            String name, RequestRole role, Map<Hazard.Side, Integer> counts, List<Option> hazards, boolean isInput)
+            implements Serializable {}
+
+    /**
+     * One moment, with the other names of its first occurrence.
+     *
+     * @param isOfApplication false if the client belongs to the test
+     * @param isReadingOfTest whether the test itself reads the queue
+     */
+    public record Count(
+            Moment moment,
+            String wideName,
+            String widestName,
+            List<String> namesForAnyClient,
+            boolean isOfApplication,
+            boolean isReadingOfTest)
+            implements Serializable {}
+
+    /** {@return how often the servers have answered at a moment} */
+    public int answerCount(String moment) {
+        return Stream.of(widest, wide, ofAnyClient, bySubject)
+                .map(counts -> counts.get(moment))
+                .filter(Objects::nonNull)
+                .mapToInt(count -> count.moment().counts().getOrDefault(Hazard.Side.AFTER, 0))
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** {@return the moments of the application in this run, under the most exact names that another run has too} */
+    public List<Moment> sharedWith(MomentCounts other) {
+        Map<String, Moment> shared = new LinkedHashMap<>();
+        wide.values().stream()
+                .filter(Count::isOfApplication)
+                .flatMap(count -> shared(count, other))
+                .forEach(moment -> shared.put(moment.name(), moment));
+        return List.copyOf(shared.values());
+    }
+
+    private Stream<Moment> shared(Count ofAnySubject, MomentCounts other) {
+        String name = ofAnySubject.moment().name();
+        List<Count> exact = bySubject.values().stream()
+                .filter(count -> count.wideName().equals(name))
+                .toList();
+        List<String> exactNames =
+                exact.stream().map(count -> count.moment().name()).toList();
+        if (areShared(exactNames, other.bySubject)) {
+            return withoutReadings(exactNames, bySubject, other.bySubject);
+        }
+        if (other.wide.containsKey(name)) {
+            return Stream.of(least(ofAnySubject, other.wide));
+        }
+        List<String> withoutClient = exact.stream()
+                .flatMap(count -> count.namesForAnyClient().stream())
+                .distinct()
+                .toList();
+        return areShared(withoutClient, other.ofAnyClient)
+                ? withoutReadings(withoutClient, ofAnyClient, other.ofAnyClient)
+                : Stream.ofNullable(widest.get(ofAnySubject.widestName())).map(count -> least(count, other.widest));
+    }
+
+    private static boolean areShared(List<String> names, Map<String, Count> others) {
+        return !names.isEmpty()
+                && names.size() <= MOST_SUBJECTS
+                && others.keySet().containsAll(names);
+    }
+
+    private static Stream<Moment> withoutReadings(
+            List<String> names, Map<String, Count> own, Map<String, Count> others) {
+        return names.stream()
+                .flatMap(name -> Stream.ofNullable(own.get(name)))
+                .filter(count -> !count.isReadingOfTest())
+                .map(count -> least(count, others));
+    }
+
+    /** {@return the moment with the smaller counts of both runs} */
+    private static Moment least(Count own, Map<String, Count> others) {
+        Moment moment = own.moment();
+        Map<Hazard.Side, Integer> counts = new EnumMap<>(moment.counts());
+        Optional.ofNullable(others.get(moment.name()))
+                .ifPresent(other -> counts.replaceAll(
+                        (side, count) -> Math.min(count, other.moment().counts().getOrDefault(side, count))));
+        return new Moment(moment.name(), moment.role(), counts, moment.hazards(), moment.isInput());
+    }
+}

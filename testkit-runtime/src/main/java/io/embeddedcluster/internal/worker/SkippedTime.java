@@ -1,0 +1,54 @@
+package io.embeddedcluster.internal.worker;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The agent of this JVM. Its classes are on the boot class path of a worker. Without an agent, these methods do nothing. Threading: any thread. */
+public final class SkippedTime {
+
+    private static final Optional<Class<?>> AGENT = agent();
+
+    private SkippedTime() {}
+
+    private static Optional<Class<?>> agent() {
+        try {
+            return Optional.of(Class.forName("io.embeddedcluster.internal.agent.Agent", true, null));
+        } catch (ClassNotFoundException hasRealTime) {
+            return Optional.empty();
+        }
+    }
+
+    /** Allows or forbids jumps of the clock. */
+    static void allow(boolean jumps) {
+        call("skip", jumps);
+    }
+
+    /** Lets the clock jump whatever the present thread does. */
+    static void ignoreThisThread() {
+        call("ignoreThisThread");
+    }
+
+    /** {@return what has kept the clock from jumping since the last call, or an empty text} */
+    public static String takeObstacle() {
+        return call("takeObstacle").map(String.class::cast).orElse("");
+    }
+
+    /** {@return whether a server in another process has answered since the last call} */
+    public static boolean takeUseOfOtherProcess() {
+        return call("takeUseOfOtherProcess").map(Boolean.class::cast).orElse(false);
+    }
+
+    private static Optional<Object> call(String name, Object... arguments) {
+        return AGENT.map(agent -> {
+            try {
+                return Stream.of(agent.getMethods())
+                        .filter(method -> method.getName().equals(name))
+                        .findFirst()
+                        .orElseThrow()
+                        .invoke(null, arguments);
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("the agent has failed in " + name, e);
+            }
+        });
+    }
+}
