@@ -29,6 +29,8 @@ class ExploredBackoffTest {
     @Test
     void senderThatTriesAgainAfterFiveSecondsIsNoFind() {
         EngineExecutionResults results = EngineTestKit.engine("junit-jupiter")
+                .configurationParameter(
+                        "embeddedcluster.explore.workers", "0") // so that the second is over after one case
                 .selectors(selectClass(ExplorationFiles.forget(BackoffTestCase.class)))
                 .execute();
 

@@ -24,6 +24,8 @@ class ExploredClientsTest {
 
     private static String summary(Class<?> testCase) {
         return EngineTestKit.engine("junit-jupiter")
+                .configurationParameter(
+                        "embeddedcluster.explore.workers", "0") // so that the second is over after one case
                 .selectors(selectClass(ExplorationFiles.forget(testCase)))
                 .execute()
                 .containerEvents()

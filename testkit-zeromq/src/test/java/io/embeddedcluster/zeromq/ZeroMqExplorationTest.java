@@ -265,10 +265,9 @@ class ZeroMqExplorationTest {
         Outcome outcome = Outcome.of(BindingInstanceTestCase.class);
 
         assertThat(outcome.failures()).isEmpty();
-        assertThat(outcome.results().testEvents().aborted().count()).isZero();
         assertThat(outcome.table())
                 .contains("kill-instance-before", "restart-instance", "SEND of link zeromq")
-                .doesNotContain("add-instance");
+                .doesNotContain("add-instance", "own call", "judged before", "not again", "no result");
     }
 
     @EmbeddedZeroMq

@@ -25,6 +25,9 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Runs explorations, and reads their results. */
 final class Explorations {
 
+    /** In the JVM of the test, the runs without faults count against the time. So a limit of one second leaves only the first cases. */
+    static final String WITHOUT_WORKERS = "embeddedcluster.explore.workers=0";
+
     private Explorations() {}
 
     static EngineExecutionResults run(Class<?> testCase, String... settings) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.WITHOUT_WORKERS;
 import static io.embeddedcluster.redis.junit.Explorations.counts;
 import static io.embeddedcluster.redis.junit.Explorations.failures;
 import static io.embeddedcluster.redis.junit.Explorations.retrying;
@@ -83,7 +84,7 @@ class ExploreSwitchTest {
 
     @Test
     void eachInvocationIsExploredAlsoIfOnlyTheMethodHasACluster() {
-        EngineExecutionResults results = run(MixedTestCase.class, ON, BRIEFLY);
+        EngineExecutionResults results = run(MixedTestCase.class, ON, BRIEFLY, WITHOUT_WORKERS);
 
         assertThat(failures(results)).singleElement().asString().contains("always fails");
         assertThat(summaries(results))
@@ -117,7 +118,7 @@ class ExploreSwitchTest {
 
     @Test
     void runWhoseCleanupFailsAfterAFaultHasNotPassed() throws IOException {
-        EngineExecutionResults results = run(CleanupTestCase.class, ON, BRIEFLY);
+        EngineExecutionResults results = run(CleanupTestCase.class, ON, BRIEFLY, WITHOUT_WORKERS);
 
         assertThat(failures(results)).isEmpty();
         assertThat(Explorations.file(results).toString()).contains("the cleanup sees a wrong count");

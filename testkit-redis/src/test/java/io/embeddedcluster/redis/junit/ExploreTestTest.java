@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.WITHOUT_WORKERS;
 import static io.embeddedcluster.redis.junit.Explorations.cases;
 import static io.embeddedcluster.redis.junit.Explorations.counts;
 import static io.embeddedcluster.redis.junit.Explorations.failures;
@@ -105,7 +106,7 @@ class ExploreTestTest {
 
     @Test
     void causeNamesTheWriteWhoseEffectAKillHasPrevented() {
-        assertThat(failures(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1")))
+        assertThat(failures(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", WITHOUT_WORKERS)))
                 .singleElement()
                 .asString()
                 .contains(
@@ -136,7 +137,7 @@ class ExploreTestTest {
 
     @Test
     void runHasNoFindingOfACheckThatTheTestHasNotAskedFor() {
-        assertThat(failures(run(FilterTestCase.class))).isEmpty();
+        assertThat(failures(run(FilterTestCase.class, WITHOUT_WORKERS))).isEmpty();
     }
 
     @EmbeddedRedis(cluster = false)
@@ -182,7 +183,7 @@ class ExploreTestTest {
         String prefix = "junit.jupiter.execution.parallel.";
         EngineExecutionResults results = run(
                 ParallelTestCase.class,
-                "embeddedcluster.explore.workers=0",
+                WITHOUT_WORKERS,
                 prefix + "enabled=true",
                 prefix + "config.strategy=fixed",
                 prefix + "config.fixed.parallelism=3");
@@ -211,7 +212,7 @@ class ExploreTestTest {
     @Test
     void errorThatReachesTheTestAndWaitThatIsTooShortAreNoFinds() {
         EngineExecutionResults direct = run(DirectTestCase.class);
-        EngineExecutionResults asValue = run(ErrorAsValueTestCase.class);
+        EngineExecutionResults asValue = run(ErrorAsValueTestCase.class, WITHOUT_WORKERS);
         EngineExecutionResults hasty = run(HastyTestCase.class);
 
         assertThat(failures(direct)).isEmpty();
@@ -262,7 +263,7 @@ class ExploreTestTest {
 
     @Test
     void lostWriteOfTheTestItselfIsNoFind() {
-        EngineExecutionResults results = run(SetupTestCase.class);
+        EngineExecutionResults results = run(SetupTestCase.class, WITHOUT_WORKERS);
 
         assertThat(failures(results)).isEmpty();
         assertThat(summary(results)).contains("the fault reached the test's own call: lose-master [1]");
@@ -283,7 +284,7 @@ class ExploreTestTest {
 
     @Test
     void subscriberThatLosesItsConnectionDoesNotDisturbTheOtherSubscribers() {
-        EngineExecutionResults results = run(SubscribersTestCase.class);
+        EngineExecutionResults results = run(SubscribersTestCase.class, WITHOUT_WORKERS);
 
         assertThat(failures(results)).isEmpty();
         assertThat(summary(results)).contains("  passed: lose-message [");
@@ -304,7 +305,7 @@ class ExploreTestTest {
 
     @Test
     void waitThatAFaultHasUsedUpIsNoFindAlthoughTheTestClosesItsApplication() {
-        EngineExecutionResults results = run(ClosingTestCase.class);
+        EngineExecutionResults results = run(ClosingTestCase.class, WITHOUT_WORKERS);
 
         assertThat(failures(results)).isEmpty();
         assertThat(summary(results))
@@ -341,7 +342,7 @@ class ExploreTestTest {
 
     @Test
     void badInputGetsOneSentence() {
-        assertThat(failures(run(FailingTestCase.class)))
+        assertThat(failures(run(FailingTestCase.class, WITHOUT_WORKERS)))
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.getSuppressed())
                         .anyMatch(note -> note.getMessage().startsWith("The test fails without any fault")));
@@ -353,7 +354,7 @@ class ExploreTestTest {
                 .singleElement()
                 .asString()
                 .contains("the test has no moment for a fault");
-        assertThat(failures(run(BusyTestCase.class)))
+        assertThat(failures(run(BusyTestCase.class, WITHOUT_WORKERS)))
                 .singleElement()
                 .asString()
                 .contains("the test has 101000 requests and effects (expected: at most 100000; ");

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.WITHOUT_WORKERS;
 import static io.embeddedcluster.redis.junit.Explorations.counts;
 import static io.embeddedcluster.redis.junit.Explorations.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,8 +44,7 @@ class QuietExplorationTest {
                 .matches("Exploring .*GreenTestCase#test: 1 cases, in .*, with skipped time, for up to 60 s");
         assertThat(green.get(1)).startsWith("Exploration of ");
         assertThat(green).doesNotContain(CHATTER);
-        assertThat(output(GreenTestCase.class, "embeddedcluster.explore.workers=0"))
-                .doesNotContain(CHATTER);
+        assertThat(output(GreenTestCase.class, WITHOUT_WORKERS)).doesNotContain(CHATTER);
         assertThat(output(RedTestCase.class)).containsOnlyOnce(CHATTER);
     }
 
