@@ -9,12 +9,13 @@ import java.net.Socket;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jacoco.agent.rt.RT;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,6 @@ import org.mockito.Mockito;
 /** Runs each {@link Scenario} in a second JVM, which has the agent behind the agents of JaCoCo and Mockito. */
 @Tag("versions")
 @Tag("portable")
-@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SkippedTimeTest {
 
     static final String ECHO_PORT = "echo.port";
@@ -75,7 +75,13 @@ class SkippedTimeTest {
     private static void assertPasses(String scenario) throws IOException {
         jvm.getOutputStream().write((scenario + "\n").getBytes(StandardCharsets.UTF_8));
         jvm.getOutputStream().flush();
-        assertThat(jvm.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ok");
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        Scenario.inThread(
+                () -> answer.complete(jvm.inputReader(StandardCharsets.UTF_8).readLine()));
+        // After a scenario that hangs, the later scenarios fail at once.
+        answer.orTimeout(30, TimeUnit.SECONDS)
+                .exceptionally(hang -> jvm.destroyForcibly().toString());
+        assertThat(answer.join()).isEqualTo("ok");
     }
 
     @ParameterizedTest

@@ -121,17 +121,24 @@ final class Endpoint {
         }
     }
 
-    void addWritten(long byteCount) {
-        writtenBytes.addAndGet(byteCount);
-        isAnswerDue = true;
+    /** On Windows, another thread can close a socket before its write has returned. Such a socket must not count as open again. */
+    static void addWritten(FileDescriptor descriptor, long byteCount) {
+        Endpoint open = find(descriptor);
+        if (open != null && open.descriptor.equals(descriptor)) {
+            open.writtenBytes.addAndGet(byteCount);
+            open.isAnswerDue = true;
+        }
     }
 
-    void addRead(long byteCount) {
-        readBytes.addAndGet(byteCount);
-        if (peer == null) {
-            lastReadRealNanos = System.nanoTime();
-            isAnswerDue = false;
-            HAS_USED_OTHER_PROCESS.compareAndSet(false, isClient);
+    static void addRead(FileDescriptor descriptor, long byteCount) {
+        Endpoint open = find(descriptor);
+        if (open != null && open.descriptor.equals(descriptor)) {
+            open.readBytes.addAndGet(byteCount);
+            if (open.peer == null) {
+                open.lastReadRealNanos = System.nanoTime();
+                open.isAnswerDue = false;
+                HAS_USED_OTHER_PROCESS.compareAndSet(false, open.isClient);
+            }
         }
     }
 

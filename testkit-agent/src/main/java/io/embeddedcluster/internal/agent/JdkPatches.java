@@ -90,6 +90,9 @@ final class JdkPatches extends MethodVisitor {
             super.visitVarInsn(Opcodes.ALOAD, 1);
             super.visitVarInsn(Opcodes.ILOAD, 3);
             call(SOCKETS, "connected", "(" + DESCRIPTOR + "I)V");
+        } else if (is("UnixDomainSockets", "connect(" + DESCRIPTOR)) {
+            super.visitVarInsn(Opcodes.ALOAD, 0);
+            call(SOCKETS, "connected", "(" + DESCRIPTOR + ")V");
         } else if (isWaitOfVirtualThread()) {
             call(SOCKETS, "awake", "()V");
         }

@@ -86,6 +86,11 @@ public final class SocketHooks {
         Endpoint.of(socket).join(JdkInternals.localPort(socket), serverPort, true);
     }
 
+    /** A socket has begun to connect to a path. */
+    public static void connected(FileDescriptor socket) {
+        Endpoint unusedIsKnownNow = Endpoint.of(socket);
+    }
+
     /** A socket is about to change its mode. */
     public static void configuring(FileDescriptor socket, boolean isBlocking) {
         Endpoint.of(socket).isBlocking = isBlocking;
@@ -101,14 +106,14 @@ public final class SocketHooks {
     /** A read has returned this number of bytes, or a negative code. */
     public static void read(long byteCount, FileDescriptor socket) {
         if (byteCount > 0) {
-            Endpoint.of(socket).addRead(byteCount);
+            Endpoint.addRead(socket, byteCount);
         }
     }
 
     /** A write has returned this number of bytes, or a negative code. */
     public static void wrote(long byteCount, FileDescriptor socket) {
         if (byteCount > 0) {
-            Endpoint.of(socket).addWritten(byteCount);
+            Endpoint.addWritten(socket, byteCount);
         }
     }
 
