@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>Method: a cluster in a separate process with a heap of 512 MB, and clients that together ask for more than that.
  */
 @Timeout(120)
-@Tag("slow")
+@Tag("comparison")
 class SmallHeapTest {
 
     private static final int HEAP_MEGABYTES = 512;

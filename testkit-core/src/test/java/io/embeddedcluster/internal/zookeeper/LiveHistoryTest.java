@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>More runs, with the faults in another order: {@code -Dtest.excludedGroups= -Dquorum.live.seeds=1-40}. A seed does not
  * repeat the exact run.
  */
-@Tag("slow")
+@Tag("comparison")
 class LiveHistoryTest {
 
     private static final List<OpCode> OPERATIONS = List.of(

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares how a leader here and Kafka's own classes check batches with some changed bytes. The order of Kafka's checks is that of a
  * broker: bytes of the request, base offset, checksum, compression, header, records, producer.
  */
-@Tag("slow")
+@Tag("comparison")
 class DamagedBatchTest {
 
     private static final int SEEDS = 1_000;

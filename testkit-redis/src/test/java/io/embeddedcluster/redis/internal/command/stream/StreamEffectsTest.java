@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica that runs the effects of random commands, at another time, has the same stream. */
-@Tag("slow")
+@Tag("comparison")
 class StreamEffectsTest {
 
     private static final int COMMANDS = 2_000;
