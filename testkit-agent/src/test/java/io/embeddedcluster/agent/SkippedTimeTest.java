@@ -24,7 +24,7 @@ import org.mockito.Mockito;
 
 /** Runs each {@link Scenario} in a second JVM, which has the agent behind the agents of JaCoCo and Mockito. */
 @Tag("versions")
-@Tag("portable")
+@Tag("programs")
 class SkippedTimeTest {
 
     static final String ECHO_PORT = "echo.port";
