@@ -35,8 +35,8 @@ class ExploredBackoffTest {
                 .execute();
 
         assertThat(results.allEvents().failed().list()).isEmpty();
-        assertThat(results.containerEvents().reportingEntryPublished().list().toString())
-                .contains("  passed: refuse-records [1]");
+        assertThat(results.testEvents().succeeded().list())
+                .anyMatch(event -> event.getTestDescriptor().getDisplayName().contains("refuse-records"));
     }
 
     @EmbeddedCluster(topics = {@Topic(name = "carts"), @Topic(name = "orders")})
