@@ -6,11 +6,16 @@ import io.embeddedcluster.zeromq.ZeroMqLink;
 import io.embeddedcluster.zeromq.junit.EmbeddedZeroMq;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
 
 @Tag("portable")
+@DisabledIfEnvironmentVariable(
+        named = "UNDER_WINE",
+        matches = "true",
+        disabledReason = "under Wine, the JVM can crash in native code while JeroMQ closes a selector")
 // tag::first[]
 @EmbeddedZeroMq
 class LostOrderTest {
