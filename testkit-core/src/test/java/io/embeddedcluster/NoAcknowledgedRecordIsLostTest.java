@@ -32,7 +32,7 @@ class NoAcknowledgedRecordIsLostTest {
     private static final int RECORDS = 100_000;
 
     /** Takes a leader away and brings it back. */
-    private interface Disturbance {
+    private interface InjectedFault {
 
         void takeAway(Cluster cluster, Broker leader);
 
@@ -41,7 +41,7 @@ class NoAcknowledgedRecordIsLostTest {
 
     @Test
     void throughTenKillsOfLeaders() throws Exception {
-        run(Map.of(), new Disturbance() {
+        run(Map.of(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 leader.kill();
@@ -56,7 +56,7 @@ class NoAcknowledgedRecordIsLostTest {
 
     @Test
     void throughTenOrderlyShutdownsOfLeaders() throws Exception {
-        run(Map.of(), new Disturbance() {
+        run(Map.of(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 leader.shutdown();
@@ -72,7 +72,7 @@ class NoAcknowledgedRecordIsLostTest {
     @Test
     void throughTenPausesOfLeadersLongerThanTheirSession() throws Exception {
         // A paused broker does not answer. The client's request timeout determines when it turns to another broker.
-        run(shortRequestTimeout(), new Disturbance() {
+        run(shortRequestTimeout(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 leader.pause();
@@ -88,7 +88,7 @@ class NoAcknowledgedRecordIsLostTest {
     @Test
     void throughTenSplitsOfLeadersFromAllButTheirClients() throws Exception {
         Map<Broker, Fault> splits = new HashMap<>();
-        run(shortRequestTimeout(), new Disturbance() {
+        run(shortRequestTimeout(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 splits.put(leader, cluster.faults().isolate(leader));
@@ -107,7 +107,7 @@ class NoAcknowledgedRecordIsLostTest {
         return Map.of(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 1_000);
     }
 
-    private static void run(Map<String, Object> producerProperties, Disturbance disturbance) throws Exception {
+    private static void run(Map<String, Object> producerProperties, InjectedFault injected) throws Exception {
         TopicSpec topic = TopicSpec.of(TOPIC, PARTITIONS, 3).withConfig("min.insync.replicas", "2");
         Map<Broker, Integer> disturbed = new HashMap<>();
         try (Cluster cluster =
@@ -124,12 +124,12 @@ class NoAcknowledgedRecordIsLostTest {
                 cluster.await()
                         .until("some of this round is acknowledged", () -> load.acknowledgedCount() > before + 100);
 
-                disturbance.takeAway(cluster, leader);
+                injected.takeAway(cluster, leader);
                 disturbed.merge(leader, 1, Integer::sum);
                 for (int partition = 0; partition < PARTITIONS; partition++) {
                     cluster.await().leaderOf(TOPIC, partition).isNot(leader);
                 }
-                disturbance.giveBack(cluster, leader);
+                injected.giveBack(cluster, leader);
                 cluster.await()
                         .topic(TOPIC)
                         .matches(

@@ -42,7 +42,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.engine",
             ".internal.queue",
             ".internal.effect",
-            ".internal.hazard",
+            ".internal.catalog",
             ".internal.history",
             ".internal.raft",
             ".internal.observer",

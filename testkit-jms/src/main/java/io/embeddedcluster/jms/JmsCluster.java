@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import io.embeddedcluster.jms.internal.engine.JmsUrls;
-import io.embeddedcluster.jms.internal.hazard.BrokerFaults;
+import io.embeddedcluster.jms.internal.catalog.BrokerFaults;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;

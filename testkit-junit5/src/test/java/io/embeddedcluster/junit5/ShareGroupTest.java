@@ -58,7 +58,7 @@ class ShareGroupTest {
     }
 
     private static Optional<Boolean> isDrained(Cluster cluster) {
-        return ClusterParts.of(cluster).production().isDrained();
+        return ClusterParts.of(cluster).adapter().isDrained();
     }
 
     @Test

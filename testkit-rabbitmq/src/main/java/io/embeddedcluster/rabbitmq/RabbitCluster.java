@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
-import io.embeddedcluster.rabbitmq.internal.hazard.NodeFaults;
+import io.embeddedcluster.rabbitmq.internal.catalog.NodeFaults;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;

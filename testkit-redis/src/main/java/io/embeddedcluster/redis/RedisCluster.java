@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
-import io.embeddedcluster.redis.internal.hazard.ServerFaults;
+import io.embeddedcluster.redis.internal.catalog.ServerFaults;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.world.RunningCluster;

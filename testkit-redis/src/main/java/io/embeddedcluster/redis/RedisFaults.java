@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
-import io.embeddedcluster.redis.internal.hazard.ServerFaults;
+import io.embeddedcluster.redis.internal.catalog.ServerFaults;
 import java.time.Duration;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.rocketmq.internal.check.MessageText;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
-import io.embeddedcluster.rocketmq.internal.hazard.NodeFaults;
+import io.embeddedcluster.rocketmq.internal.catalog.NodeFaults;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import io.embeddedcluster.world.Await;

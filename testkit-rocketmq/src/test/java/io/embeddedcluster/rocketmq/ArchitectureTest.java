@@ -14,7 +14,7 @@ class ArchitectureTest extends ModuleRules {
     @Override
     protected DescribedPredicate<JavaClass> nodeCode() {
         return resideInAnyPackage("..internal..")
-                .and(DescribedPredicate.not(resideInAnyPackage("..engine", "..check", "..hazard", "..launcher")));
+                .and(DescribedPredicate.not(resideInAnyPackage("..engine", "..check", "..catalog", "..launcher")));
     }
 
     /** Both only look entries up, or sort them. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.rocketmq.junit.EmbeddedRocketMq;
 import java.time.Duration;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
@@ -21,14 +21,14 @@ class LaggingClientTest {
     @Test
     @EmbeddedRocketMq(replicasPerGroup = 2, topics = "orders")
     void producerLagsUntilItHasAskedForTheRouteAgain(RocketMqCluster rocket) throws Exception {
-        Production production = ClusterParts.of(rocket).production();
+        SystemAdapter adapter = ClusterParts.of(rocket).adapter();
         DefaultMQProducer shop = new DefaultMQProducer("shop");
         shop.setNamesrvAddr(rocket.nameServerAddress());
         shop.setPollNameServerInterval(100);
         shop.start();
         try {
             shop.send(new Message("orders", new byte[1]), 30_000);
-            assertThat(production.hasLaggingClient()).isFalse();
+            assertThat(adapter.hasLaggingClient()).isFalse();
 
             Fault latePoll = rocket.faults()
                     .on(rocket.nameServers().get(0))
@@ -38,10 +38,10 @@ class LaggingClientTest {
             rocket.slavesOf("broker-a").forEach(ClusterNode::start);
             rocket.await().isRecovered();
             rocket.await().until("the producer has asked in vain", () -> latePoll.timesFired() > 0);
-            assertThat(production.hasLaggingClient()).isTrue();
+            assertThat(adapter.hasLaggingClient()).isTrue();
 
             latePoll.close();
-            rocket.await().until("the producer has caught up", () -> !production.hasLaggingClient());
+            rocket.await().until("the producer has caught up", () -> !adapter.hasLaggingClient());
         } finally {
             shop.shutdown();
         }
@@ -51,18 +51,18 @@ class LaggingClientTest {
     @Test
     @EmbeddedRocketMq(topics = "orders:1")
     void consumerLagsUntilItPullsAgain(RocketMqCluster rocket, DefaultLitePullConsumer shipper) throws Exception {
-        Production production = ClusterParts.of(rocket).production();
+        SystemAdapter adapter = ClusterParts.of(rocket).adapter();
         shipper.subscribe("orders", "*");
         shipper.start();
-        rocket.await().until("the consumer pulls", () -> production.isDrained().orElse(false));
+        rocket.await().until("the consumer pulls", () -> adapter.isDrained().orElse(false));
         assertThat(rocket.consumerCount(shipper.getConsumerGroup())).isOne();
 
         Fault outage = rocket.faults().outage();
-        rocket.await().until("the consumer lags", production::hasLaggingClient);
+        rocket.await().until("the consumer lags", adapter::hasLaggingClient);
         outage.close();
 
         rocket.await()
                 .atMost(Duration.ofMinutes(1))
-                .until("the consumer has caught up", () -> !production.hasLaggingClient());
+                .until("the consumer has caught up", () -> !adapter.hasLaggingClient());
     }
 }

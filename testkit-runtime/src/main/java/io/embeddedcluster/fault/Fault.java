@@ -2,7 +2,7 @@ package io.embeddedcluster.fault;
 
 import java.time.Duration;
 
-/** One disturbance, which is in force until it is closed. Threading: any thread except an event loop. */
+/** One fault, which is in force until it is closed. Threading: any thread except an event loop. */
 public interface Fault extends AutoCloseable {
 
     /** {@return what this fault does, in words} */
@@ -33,7 +33,7 @@ public interface Fault extends AutoCloseable {
         throw LaterMethod.missingIn(this, "closeAfter");
     }
 
-    /** Ends the disturbance. A second call does nothing. */
+    /** Ends the fault. A second call does nothing. */
     @Override
     void close();
 }

@@ -3,7 +3,7 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * A disturbance of the data on a link, as a value. {@link LinkFaults#add} puts it in force. If Toxiproxy has the same toxic, it behaves in
+ * A fault of the data on a link, as a value. {@link LinkFaults#add} puts it in force. If Toxiproxy has the same toxic, it behaves in
  * the same way here.
  *
  * <p>Quorum nodes send each other single messages without TCP, so lost data is not sent again. On their links, a toxic that damages or

@@ -28,20 +28,20 @@ import org.springframework.test.context.DynamicPropertySource;
 class SpringRabbitTest {
 
     /** A port that never answers stands for the server of production. */
-    private static ServerSocket production;
+    private static ServerSocket adapter;
 
     @BeforeAll
     static void openProduction() throws IOException {
-        production = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        adapter = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     @AfterAll
     static void closeProduction() throws IOException {
-        production.close();
+        adapter.close();
     }
 
-    private static String production(String scheme, String virtualHost) {
-        return scheme + "://shop:secret@127.0.0.1:" + production.getLocalPort() + "/" + virtualHost;
+    private static String adapter(String scheme, String virtualHost) {
+        return scheme + "://shop:secret@127.0.0.1:" + adapter.getLocalPort() + "/" + virtualHost;
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -83,7 +83,7 @@ class SpringRabbitTest {
 
         @DynamicPropertySource
         static void addresses(DynamicPropertyRegistry properties) {
-            properties.add("spring.rabbitmq.addresses", () -> production("amqps", "sales"));
+            properties.add("spring.rabbitmq.addresses", () -> adapter("amqps", "sales"));
         }
 
         @Test
@@ -115,7 +115,7 @@ class SpringRabbitTest {
 
         @DynamicPropertySource
         static void addresses(DynamicPropertyRegistry properties) {
-            properties.add("spring.rabbitmq.addresses", () -> production("amqp", "sales"));
+            properties.add("spring.rabbitmq.addresses", () -> adapter("amqp", "sales"));
         }
 
         @Test

@@ -10,7 +10,7 @@ import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.zeromq.internal.engine.LinkPlan;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
-import io.embeddedcluster.zeromq.internal.hazard.SocketFaults;
+import io.embeddedcluster.zeromq.internal.catalog.SocketFaults;
 import java.util.List;
 
 /**

@@ -11,8 +11,8 @@ import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.RequestFaults;
-import io.embeddedcluster.internal.hazard.RequestRole;
-import io.embeddedcluster.internal.moment.Census;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
@@ -253,27 +253,27 @@ public abstract class SystemContract<C extends RunningCluster> {
     }
 
     @Test
-    final void appendIsAMomentAndEachOfItsHazardsFiresAndIsUndone() {
+    final void appendIsAMomentAndEachOfItsFaultsFiresAndIsUndone() {
         try (C cluster = start();
                 Client client = connect(cluster);
                 JoinedWorld world = new JoinedWorld(List.of(cluster), List.of())) {
-            Census census = Census.begin(world.moments());
-            try (census) {
+            MomentCounter counter = MomentCounter.begin(world.moments());
+            try (counter) {
                 cluster.await().until("the cluster confirms a value", () -> client.append("first"));
             }
-            MomentCounts counts = census.counts();
+            MomentCounts counts = counter.counts();
             MomentCounts.Moment append = counts.sharedWith(counts).stream()
                     .filter(moment ->
                             moment.role() != RequestRole.READS && (hasServers() || moment.role() == RequestRole.SENDS))
                     .findFirst()
                     .orElseThrow();
 
-            assertThat(append.hazards())
+            assertThat(append.faultTypes())
                     .map(MomentCounts.Option::name)
                     .contains("lose-answer", "lose-request", hasServers() ? "restart-server" : "outage");
-            for (MomentCounts.Option hazard : append.hazards()) {
-                try (Fault fault = world.faults().at(append.name()).inject(hazard.name())) {
-                    cluster.await().until(hazard.name() + " has fired", () -> {
+            for (MomentCounts.Option faultType : append.faultTypes()) {
+                try (Fault fault = world.faults().at(append.name()).inject(faultType.name())) {
+                    cluster.await().until(faultType.name() + " has fired", () -> {
                         client.append("first");
                         return fault.timesFired() == 1;
                     });
@@ -281,7 +281,7 @@ public abstract class SystemContract<C extends RunningCluster> {
                 cluster.await().isRecovered();
                 cluster.await()
                         .until(
-                                "the cluster confirms a value after " + hazard.name(),
+                                "the cluster confirms a value after " + faultType.name(),
                                 () -> client.append("between faults"));
             }
             assertThat(world.check().isValid()).isTrue();

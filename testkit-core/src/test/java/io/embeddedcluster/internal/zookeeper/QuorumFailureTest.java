@@ -83,11 +83,11 @@ class QuorumFailureTest {
         });
     }
 
-    private void underLoad(int rounds, Consumer<NodeName> disturbance) throws Exception {
+    private void underLoad(int rounds, Consumer<NodeName> injected) throws Exception {
         Load load = new Load(ensemble, 4);
         for (int i = 0; i < rounds; i++) {
             load.awaitMore(100);
-            disturbance.accept(ensemble.awaitLeader());
+            injected.accept(ensemble.awaitLeader());
         }
         load.awaitMore(100);
         load.stopAndCheck();

@@ -144,7 +144,7 @@ class ApplicationFaultsTest {
 
     @Test
     void explorationMovesTheSlotAndTheMasterOfARequest() {
-        assertThat(failures(run(ClusterTestCase.class, "meetsBothHazards"))).isEmpty();
+        assertThat(failures(run(ClusterTestCase.class, "meetsBothFaultTypes"))).isEmpty();
     }
 
     @EmbeddedRedis(scope = RedisScope.METHOD, config = "cluster-node-timeout=5000")
@@ -166,7 +166,7 @@ class ApplicationFaultsTest {
         }
 
         @Test
-        void meetsBothHazards(World world, RedisCluster redis) {
+        void meetsBothFaultTypes(World world, RedisCluster redis) {
             Fault move = world.faults().at("SET of key cart").inject("move-slot");
             ClusterNode source = redis.masterOf("cart");
             try (move;

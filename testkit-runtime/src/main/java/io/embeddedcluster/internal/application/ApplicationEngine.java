@@ -86,7 +86,7 @@ public final class ApplicationEngine extends LiveEngine {
 
     /** {@return the instance that is behind a connection to a node} Threading: any thread. */
     public Optional<Instance> behind(String node, String peer) {
-        return callers.behind(node, peer).map(Life::handle);
+        return callers.behind(node, peer).map(Incarnation::handle);
     }
 
     InstanceFactory factory() {
@@ -183,7 +183,7 @@ public final class ApplicationEngine extends LiveEngine {
                     instances.stream().map(InstanceControl::beginToClose).toArray(CompletableFuture<?>[]::new);
             Polling.awaitAny(name + " has closed", GRACE, CompletableFuture.allOf(closings));
             instances.forEach(InstanceControl::end);
-            background.forEach(thread -> UninterruptibleWait.onEndOf(thread, Life.FORCE_LIMIT.multipliedBy(2)));
+            background.forEach(thread -> UninterruptibleWait.onEndOf(thread, Incarnation.FORCE_LIMIT.multipliedBy(2)));
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -194,7 +194,7 @@ public final class ApplicationEngine extends LiveEngine {
         });
         instances.stream().filter(InstanceControl::hasThreads).findFirst().ifPresent(instance -> {
             throw new IllegalStateException(
-                    "close() of " + instance.name() + " has not returned within " + Life.FORCE_LIMIT
+                    "close() of " + instance.name() + " has not returned within " + Incarnation.FORCE_LIMIT
                             + ", although its threads were interrupted (expected: a close() that ends the threads of the instance)");
         });
     }
@@ -214,7 +214,7 @@ public final class ApplicationEngine extends LiveEngine {
         }
 
         private Instance handle(InstanceControl control) {
-            return new InstanceHandle(ApplicationEngine.this, control, control::life);
+            return new InstanceHandle(ApplicationEngine.this, control, control::incarnation);
         }
 
         @Override

@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.edge.RequestRule;
 import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,35 +18,35 @@ final class Callers implements AutoCloseable {
     /** An instance that opens more connections than this can leave its oldest sessions to the timeouts of the servers. */
     private static final int MOST_PRESENCES = 10_000;
 
-    private record Presence(Life life, Production production, EdgeRequest request) {}
+    private record Presence(Incarnation incarnation, SystemAdapter adapter, EdgeRequest request) {}
 
-    private final Map<String, Life> byConnection = new ConcurrentHashMap<>();
+    private final Map<String, Incarnation> byConnection = new ConcurrentHashMap<>();
     private final Map<String, Presence> presences = new LinkedHashMap<>();
     private final Map<ClusterParts, Runnable> watched = new ConcurrentHashMap<>();
 
     /** {@return a function that forgets the connection} */
-    Runnable add(String node, String peer, Life life) {
-        byConnection.put(node + " " + peer, life);
-        return () -> byConnection.remove(node + " " + peer, life);
+    Runnable add(String node, String peer, Incarnation incarnation) {
+        byConnection.put(node + " " + peer, incarnation);
+        return () -> byConnection.remove(node + " " + peer, incarnation);
     }
 
-    Optional<Life> behind(String node, String peer) {
+    Optional<Incarnation> behind(String node, String peer) {
         return Optional.ofNullable(byConnection.get(node + " " + peer));
     }
 
     /** Reads the requests to a cluster from now on. */
     void watch(ClusterParts member) {
         if (member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)) {
-            Production production = member.production();
+            SystemAdapter adapter = member.adapter();
             watched.computeIfAbsent(
                     member,
                     first -> member.engine().edges().install("the sessions of instances", node -> new RequestRule() {
                         @Override
                         public RequestVerdict onRequest(EdgeRequest request) {
                             behind(node, request.peer())
-                                    .ifPresent(life -> production
+                                    .ifPresent(incarnation -> adapter
                                             .presence(request)
-                                            .ifPresent(name -> note(name, new Presence(life, production, request))));
+                                            .ifPresent(name -> note(name, new Presence(incarnation, adapter, request))));
                             return RequestVerdict.PASS;
                         }
                     }));
@@ -62,22 +62,22 @@ final class Callers implements AutoCloseable {
         }
     }
 
-    private synchronized List<Presence> take(Life life) {
+    private synchronized List<Presence> take(Incarnation incarnation) {
         List<Presence> own = presences.values().stream()
-                .filter(presence -> presence.life() == life)
+                .filter(presence -> presence.incarnation() == incarnation)
                 .toList();
-        presences.values().removeIf(presence -> presence.life() == life);
+        presences.values().removeIf(presence -> presence.incarnation() == incarnation);
         return own;
     }
 
     /** Lets all that the servers keep for one start of an instance expire at once. */
-    void expire(Life life) {
-        take(life).forEach(presence -> presence.production().expire(presence.request()));
+    void expire(Incarnation incarnation) {
+        take(incarnation).forEach(presence -> presence.adapter().expire(presence.request()));
     }
 
     /** Forgets the connections of a start that has ended. */
-    void forget(Life life) {
-        byConnection.values().removeIf(other -> other == life);
+    void forget(Incarnation incarnation) {
+        byConnection.values().removeIf(other -> other == incarnation);
     }
 
     @Override

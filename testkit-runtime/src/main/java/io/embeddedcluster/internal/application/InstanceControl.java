@@ -35,14 +35,14 @@ final class InstanceControl implements NodeControl {
     private final NodeSlot<InstanceNode> slot;
 
     /** The starts whose {@code close()} has not returned. */
-    private final List<Life> ending = new CopyOnWriteArrayList<>();
+    private final List<Incarnation> ending = new CopyOnWriteArrayList<>();
 
     /** The starts whose threads may still run, as those of a client that was never closed. Their ports must not lead anywhere again. */
-    private final List<Life> retired = new ArrayList<>();
+    private final List<Incarnation> retired = new ArrayList<>();
 
     private final List<Runnable> endsOfWatches = new ArrayList<>();
 
-    private volatile @Nullable Life life;
+    private volatile @Nullable Incarnation incarnation;
 
     InstanceControl(int id, ApplicationEngine engine, LiveNodes live) {
         this.id = id;
@@ -52,16 +52,16 @@ final class InstanceControl implements NodeControl {
                 NodeName.of(engine.application().name(), id),
                 0,
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new InstanceNode(host, life(), engine.callers()));
+                host -> new InstanceNode(host, incarnation(), engine.callers()));
     }
 
     boolean hasStarted() {
-        return life != null;
+        return incarnation != null;
     }
 
     /** {@return the last start} */
-    Life life() {
-        return Objects.requireNonNull(life);
+    Incarnation incarnation() {
+        return Objects.requireNonNull(incarnation);
     }
 
     @Override
@@ -92,13 +92,13 @@ final class InstanceControl implements NodeControl {
     /** A fault can kill the instance while its factory runs, so this method waits without the lock. */
     @Override
     public void start() {
-        if (engine.servers().stream().anyMatch(member -> !member.production().hasServers())) {
+        if (engine.servers().stream().anyMatch(member -> !member.adapter().hasServers())) {
             Polling.await(
                     name() + " has released its ports",
                     RELEASE_LIMIT,
-                    () -> life == null || isRunning() || !life().hasThreads());
+                    () -> incarnation == null || isRunning() || !incarnation().hasThreads());
         }
-        Life next = boot();
+        Incarnation next = boot();
         CompletableFuture<AutoCloseable> started = next.begin(engine.factory());
         next.await(name() + " has started", START_LIMIT, started);
         try {
@@ -116,41 +116,41 @@ final class InstanceControl implements NodeControl {
         }
     }
 
-    private synchronized IllegalStateException failed(Life start, IllegalStateException reason) {
+    private synchronized IllegalStateException failed(Incarnation start, IllegalStateException reason) {
         if (!start.gate().isDead()) {
             kill();
         }
         return reason;
     }
 
-    private synchronized Life boot() {
+    private synchronized Incarnation boot() {
         if (slot.isRunning()) {
             throw new IllegalStateException(name() + " is running already");
         }
-        Life next = new Life(
+        Incarnation next = new Incarnation(
                 name(),
-                doors(),
+                routes(),
                 (thread, problem) -> engine.died(name(), "thread " + thread.getName() + " has died", problem),
                 own -> new InstanceHandle(engine, this, () -> own));
-        life = next;
-        next.doors().forEach(this::shutWithItsNode);
+        incarnation = next;
+        next.routes().forEach(this::shutWithItsNode);
         slot.start();
         return next;
     }
 
-    private void shutWithItsNode(Door door) {
-        door.member().production().refusal(door.node().name()).ifPresent(refusal -> {
-            endsOfWatches.add(refusal.watch(refuses -> slot.shutPort(door.port(), refuses)));
-            endsOfWatches.add(() -> slot.shutPort(door.port(), false));
+    private void shutWithItsNode(Route route) {
+        route.member().adapter().refusal(route.node().name()).ifPresent(refusal -> {
+            endsOfWatches.add(refusal.watch(refuses -> slot.shutPort(route.port(), refuses)));
+            endsOfWatches.add(() -> slot.shutPort(route.port(), false));
         });
     }
 
-    private List<Door> doors() {
+    private List<Route> routes() {
         retired.removeIf(earlier -> !ending.contains(earlier) && !earlier.hasThreads());
         List<Integer> taken = retired.stream()
                 .flatMap(earlier -> earlier.ports().values().stream())
                 .collect(Collectors.toCollection(ArrayList::new));
-        List<Door> doors = new ArrayList<>();
+        List<Route> routes = new ArrayList<>();
         for (ClusterParts member : engine.servers()) {
             engine.callers().watch(member);
             for (ClusterNode node : member.cluster().nodes()) {
@@ -163,25 +163,25 @@ final class InstanceControl implements NodeControl {
                         .findFirst()
                         .orElseThrow();
                 taken.add(port);
-                doors.add(new Door(member, node, port));
+                routes.add(new Route(member, node, port));
             }
         }
-        return doors;
+        return routes;
     }
 
     @Override
     public synchronized void kill() {
         if (slot.isRunning()) {
-            life().die();
+            incarnation().die();
         } // first, so that no thread reacts to the end of its connections
         slot.kill();
-        Life last = retire();
+        Incarnation last = retire();
         engine.callers().expire(last);
     }
 
     /** Stops the effects of the last start, and ends its threads in the background. */
-    private Life retire() {
-        Life last = life();
+    private Incarnation retire() {
+        Incarnation last = incarnation();
         last.die();
         endsOfWatches.forEach(Runnable::run);
         endsOfWatches.clear();
@@ -198,7 +198,7 @@ final class InstanceControl implements NodeControl {
 
     @Override
     public void shutdown() {
-        Life last = life();
+        Incarnation last = incarnation();
         if (!slot.isResponsive()) {
             throw new IllegalStateException(name() + " is down or paused");
         }
@@ -216,19 +216,19 @@ final class InstanceControl implements NodeControl {
     @Override
     public synchronized void pause() {
         slot.pause();
-        life().pause();
-        engine.callers().expire(life());
+        incarnation().pause();
+        engine.callers().expire(incarnation());
     }
 
     @Override
     public synchronized void resume() {
         slot.resume();
-        life().resume();
+        incarnation().resume();
     }
 
     /** Begins the end of the instance at the end of the world. The result is done when {@code close()} has ended. */
     CompletableFuture<?> beginToClose() {
-        return slot.isResponsive() ? life().close() : CompletableFuture.completedFuture(true);
+        return slot.isResponsive() ? incarnation().close() : CompletableFuture.completedFuture(true);
     }
 
     /** Ends the instance by force, unless it has ended. */

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.application;
 
 import io.embeddedcluster.internal.fault.NodeHandle;
-import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Instance;
 import java.util.Optional;
@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 final class InstanceHandle extends NodeHandle implements Instance {
 
     private final ApplicationEngine engine;
-    private final Supplier<Life> life;
+    private final Supplier<Incarnation> incarnation;
 
-    InstanceHandle(ApplicationEngine engine, InstanceControl control, Supplier<Life> life) {
+    InstanceHandle(ApplicationEngine engine, InstanceControl control, Supplier<Incarnation> incarnation) {
         super(engine, control);
         this.engine = engine;
-        this.life = life;
+        this.incarnation = incarnation;
     }
 
     @Override
@@ -29,18 +29,18 @@ final class InstanceHandle extends NodeHandle implements Instance {
     @Override
     public Properties properties() {
         Properties properties = new Properties();
-        properties.putAll(life.get().properties());
+        properties.putAll(incarnation.get().properties());
         return properties;
     }
 
     @Override
     public <T> Consumer<T> guard(String name, Consumer<T> stub) {
-        Gate gate = life.get().gate();
+        Gate gate = incarnation.get().gate();
         return work -> {
             gate.awaitOpen();
-            engine.log().announce(name, Optional.of(this), Hazard.Side.BEFORE);
+            engine.log().announce(name, Optional.of(this), FaultType.Side.BEFORE);
             gate.pass(() -> stub.accept(work));
-            engine.log().announce(name, Optional.of(this), Hazard.Side.AFTER);
+            engine.log().announce(name, Optional.of(this), FaultType.Side.AFTER);
             gate.awaitOpen();
         };
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the connections of one start of an instance on to the nodes, and replaces the addresses in their responses. So the clients of the instance
  * never learn another way. The clients of an earlier start still know its ports, and get a reset there.
  */
-record InstanceNode(Host host, Life life, Callers callers) implements NodeProgram {
+record InstanceNode(Host host, Incarnation incarnation, Callers callers) implements NodeProgram {
 
     @Override
     public void start() {
@@ -31,8 +31,8 @@ record InstanceNode(Host host, Life life, Callers callers) implements NodeProgra
     }
 
     private StreamHandler accept(Stream client) {
-        Optional<Door> way = life.doors().stream()
-                .filter(door -> client.localAddress().endsWith(":" + door.port()))
+        Optional<Route> way = incarnation.routes().stream()
+                .filter(route -> client.localAddress().endsWith(":" + route.port()))
                 .findFirst();
         if (way.isEmpty()) {
             client.reset();
@@ -51,19 +51,19 @@ record InstanceNode(Host host, Life life, Callers callers) implements NodeProgra
 
     private final class Connection {
         private final Stream client;
-        private final Door door;
+        private final Route route;
         private final Optional<Translator> translator;
         private @Nullable Stream server;
         private Runnable forgetting = () -> {};
 
-        Connection(Stream client, Door door) {
+        Connection(Stream client, Route route) {
             this.client = client;
-            this.door = door;
-            this.translator = door.member().production().translator(door.node().name(), life.ports());
+            this.route = route;
+            this.translator = route.member().adapter().translator(route.node().name(), incarnation.ports());
         }
 
         StreamHandler join() {
-            String address = door.node().address();
+            String address = route.node().address();
             int colon = address.lastIndexOf(':');
             return new End(
                     JoinedStreams.join(client, far -> {
@@ -89,9 +89,9 @@ record InstanceNode(Host host, Life life, Callers callers) implements NodeProgra
             @Override
             public void onOpen() {
                 forgetting = callers.add(
-                        door.node().name(),
+                        route.node().name(),
                         "client " + Objects.requireNonNull(server).localAddress(),
-                        life);
+                        incarnation);
                 super.onOpen();
             }
 
@@ -102,7 +102,7 @@ record InstanceNode(Host host, Life life, Callers callers) implements NodeProgra
                     pieces = translation.map(known -> known.apply(bytes)).orElse(List.of(bytes));
                 } catch (RuntimeException malformed) {
                     host.journal()
-                            .record("connection-reset", "peer=" + door.node().name() + " reason=" + malformed);
+                            .record("connection-reset", "peer=" + route.node().name() + " reason=" + malformed);
                     client.reset();
                     onFailed("the data is malformed");
                     return;

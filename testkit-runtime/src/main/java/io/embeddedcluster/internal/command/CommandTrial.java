@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.command;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.LinePort;
 import io.embeddedcluster.internal.explore.Trial;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +86,7 @@ final class CommandTrial implements Trial {
     }
 
     @Override
-    public String repetition(List<Ambush.Aim> aims, boolean needsCheck) {
+    public String repetition(List<ArmedFault.Aim> aims, boolean needsCheck) {
         return "To repeat it, add this to the options of explore:\n\n"
                 + aims.stream().map(aim -> "--fault \"" + aim + "\"").collect(Collectors.joining(" "));
     }

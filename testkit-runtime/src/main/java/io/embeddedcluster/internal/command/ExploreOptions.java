@@ -8,7 +8,7 @@ import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.PlanException;
 import io.embeddedcluster.internal.explore.ResultFiles;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.report.FileName;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
@@ -94,10 +94,10 @@ public final class ExploreOptions {
     public int run(List<LaunchedSystem> systems) throws IOException, InterruptedException {
         CommandLine program = Objects.requireNonNull(spec).commandLine();
         ExplorationSpec exploration;
-        List<Ambush.Aim> aims;
+        List<ArmedFault.Aim> aims;
         try {
             exploration = exploration();
-            aims = faults.stream().map(Ambush.Aim::parse).toList();
+            aims = faults.stream().map(ArmedFault.Aim::parse).toList();
         } catch (IllegalArgumentException misuse) {
             throw new CommandLine.ParameterException(program, misuse.getMessage());
         }
@@ -153,13 +153,13 @@ public final class ExploreOptions {
         }
     }
 
-    private int repeat(List<LaunchedSystem> systems, List<Ambush.Aim> aims) throws IOException, InterruptedException {
+    private int repeat(List<LaunchedSystem> systems, List<ArmedFault.Aim> aims) throws IOException, InterruptedException {
         try (LaunchedWorld launched = LaunchedWorld.start(systems, ofWorld.seed, true)) {
             CommandTrial trial = new CommandTrial(launched, ofWorld.links, command);
             World world = trial.world();
             List<Fault> injected = aims.stream()
                     .map(aim ->
-                            world.faults().at(aim.moment()).onCall(aim.call()).inject(aim.hazard()))
+                            world.faults().at(aim.moment()).onCall(aim.call()).inject(aim.fault()))
                     .toList();
             int status = trial.run(ProcessBuilder.Redirect.INHERIT);
             injected.forEach(Fault::close);

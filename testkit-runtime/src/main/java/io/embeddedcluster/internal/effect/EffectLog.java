@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.effect;
 
 import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.history.TextRecording;
@@ -58,9 +58,9 @@ public final class EffectLog implements AutoCloseable {
 
     /** Records that the present thread has had an effect. An application may still be at work while its cluster closes; its effects are then dropped. */
     public void add(String list, Object work) {
-        announce(list, Optional.empty(), Hazard.Side.BEFORE);
+        announce(list, Optional.empty(), FaultType.Side.BEFORE);
         addUnannounced(list, work);
-        announce(list, Optional.empty(), Hazard.Side.AFTER);
+        announce(list, Optional.empty(), FaultType.Side.AFTER);
     }
 
     /** {@return a function that removes the watcher again} */
@@ -70,7 +70,7 @@ public final class EffectLog implements AutoCloseable {
     }
 
     /** Calls the watchers. */
-    public void announce(String list, Optional<Instance> instance, Hazard.Side side) {
+    public void announce(String list, Optional<Instance> instance, FaultType.Side side) {
         watchers.forEach(watcher -> watcher.at(list, instance, side));
     }
 

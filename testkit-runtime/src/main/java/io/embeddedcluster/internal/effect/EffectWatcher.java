@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.effect;
 
 import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.internal.hazard.Hazard;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.world.Instance;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 public interface EffectWatcher {
 
     /** An effect is about to happen, or has just happened. The thread of the application waits for this method. */
-    void at(String list, Optional<Instance> instance, Hazard.Side side);
+    void at(String list, Optional<Instance> instance, FaultType.Side side);
 
     /** {@return the findings of a check; the watcher can wait first, and can repeat the check} */
     List<Finding> judge(Supplier<List<Finding>> check);

@@ -4,16 +4,16 @@ package io.embeddedcluster.internal.engine;
 public interface Certificates {
 
     /**
-     * Makes a node show its clients a certificate with this flaw, until the caller ends the returned disturbance.
+     * Makes a node show its clients a certificate with this flaw, until the caller ends the returned fault.
      *
      * @throws IllegalStateException if the node has no certificate
      */
-    Disturbance show(String node, CertificateFlaw flaw);
+    InjectedFault show(String node, CertificateFlaw flaw);
 
     /**
-     * Makes a node show its clients another valid certificate, until the caller ends the returned disturbance.
+     * Makes a node show its clients another valid certificate, until the caller ends the returned fault.
      *
      * @throws IllegalStateException if the node has no certificate
      */
-    Disturbance renew(String node);
+    InjectedFault renew(String node);
 }

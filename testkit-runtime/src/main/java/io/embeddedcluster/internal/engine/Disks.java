@@ -4,9 +4,9 @@ package io.embeddedcluster.internal.engine;
 public interface Disks {
 
     /**
-     * Injects a fault into the disk of a node. The fault stays until the caller ends the returned disturbance, even if the node restarts.
+     * Injects a fault into the disk of a node. The fault stays until the caller ends the returned fault, even if the node restarts.
      *
      * @param description the description of the fault; the seed and this text determine the random numbers of the fault
      */
-    Disturbance disturb(String node, String description, DiskFault fault);
+    InjectedFault disturb(String node, String description, DiskFault fault);
 }

@@ -15,22 +15,22 @@ import java.util.function.Predicate;
 public interface Edges {
 
     /**
-     * Injects a fault into the requests to some nodes. The fault stays until the caller ends the returned disturbance. It counts the
+     * Injects a fault into the requests to some nodes. The fault stays until the caller ends the returned fault. It counts the
      * requests to all these nodes together.
      *
      * @param nodes the names of the nodes
      * @param description the description of the fault; the seed and this text determine the random numbers of the fault
      */
-    Disturbance disturb(Set<String> nodes, String description, RequestFault fault);
+    InjectedFault disturb(Set<String> nodes, String description, RequestFault fault);
 
     /**
-     * Reports requests to some nodes, until the caller ends the returned disturbance. Also reports the requests that other faults drop.
+     * Reports requests to some nodes, until the caller ends the returned fault. Also reports the requests that other faults drop.
      *
      * @param nodes the names of the nodes
      * @param chosen selects the requests
      * @param seen called on the event loops of the nodes, and so by several threads at a time
      */
-    Disturbance watch(
+    InjectedFault watch(
             Set<String> nodes,
             String description,
             Predicate<EdgeRequest> chosen,

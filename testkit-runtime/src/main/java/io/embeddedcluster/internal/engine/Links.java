@@ -7,20 +7,20 @@ import java.util.Collection;
 public interface Links {
 
     /**
-     * Injects a fault into links. The fault stays until the caller ends the returned disturbance.
+     * Injects a fault into links. The fault stays until the caller ends the returned fault.
      *
      * @param description the description of the fault; the seed and this text determine the random numbers of the fault
      * @param share the share of the connections that the fault disturbs, above 0 and up to 1
      */
-    Disturbance disturb(Collection<LinkName> links, String description, Toxic toxic, double share);
+    InjectedFault disturb(Collection<LinkName> links, String description, Toxic toxic, double share);
 
     /**
-     * Makes new connections of clients to a node fail, until the caller ends the returned disturbance. The engine cannot count these
-     * connections, so the disturbance always reports that it fired once.
+     * Makes new connections of clients to a node fail, until the caller ends the returned fault. The engine cannot count these
+     * connections, so the fault always reports that it fired once.
      *
      * @param isSilent true if the client gets no answer, false if its connection is refused
      */
-    Disturbance turnAway(String node, boolean isSilent);
+    InjectedFault turnAway(String node, boolean isSilent);
 
     /**
      * Resets the connections that are open over these links. The parameters are those of {@link #disturb}.
@@ -35,5 +35,5 @@ public interface Links {
      * @param resetsSender whether the end that sends over a link gets a reset at once
      * @throws UnsupportedOperationException if the links are between two nodes that have no open connection
      */
-    Disturbance forget(Collection<LinkName> links, String description, double share, boolean resetsSender);
+    InjectedFault forget(Collection<LinkName> links, String description, double share, boolean resetsSender);
 }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.Serializable;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * @param position which occurrence of the moment gets the first fault: {@code middle}, {@code first} or {@code last}
  * @param aims one fault, or two faults at the same moment
  */
-record Case(String position, List<Ambush.Aim> aims) implements Serializable {
+record Case(String position, List<ArmedFault.Aim> aims) implements Serializable {
 
     String moment() {
         return aims.get(0).moment();
@@ -21,8 +21,8 @@ record Case(String position, List<Ambush.Aim> aims) implements Serializable {
         return faults(aims);
     }
 
-    static String faults(List<Ambush.Aim> aims) {
-        return aims.stream().map(Ambush.Aim::hazard).collect(Collectors.joining(" then "));
+    static String faults(List<ArmedFault.Aim> aims) {
+        return aims.stream().map(ArmedFault.Aim::fault).collect(Collectors.joining(" then "));
     }
 
     /** {@return a name that does not depend on how often the moment has come} */

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.moment.Census;
+import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import java.time.Duration;
 import java.util.List;
@@ -53,9 +53,9 @@ public record Exploration(
     private Explored explore(Calibration.Calibrated calibrated, Runs runs, long beginNanos) {
         Baselines baselines = calibrated.baselines();
         long stepCount = baselines.first().counts().stepCount();
-        if (stepCount > Census.MOST_STEPS) {
+        if (stepCount > MomentCounter.MOST_STEPS) {
             throw new PlanException("the test has " + stepCount + " requests and effects (expected: at most "
-                    + Census.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
+                    + MomentCounter.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
         }
         List<MomentCounts.Moment> moments = baselines.moments();
         List<Case> plan = ofShard(Plan.of(moments, spec.except()));

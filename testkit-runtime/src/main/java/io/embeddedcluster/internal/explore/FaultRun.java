@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceFailure;
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Outlook;
 import io.embeddedcluster.internal.moment.Trail;
 import io.embeddedcluster.internal.world.Closings;
@@ -71,24 +71,24 @@ final class FaultRun extends Run {
     void run(Trial trial) throws Throwable {
         JoinedWorld world = trial.world();
         Outlook outlook = Outlook.begin(world.moments(), patience.hasConsumers());
-        List<Ambush> ambushes = planned.aims().stream()
-                .map(aim -> new Ambush(world.moments(), aim, own -> hasStalled(own, patience.ofChecks(), outlook)))
+        List<ArmedFault> armedFaults = planned.aims().stream()
+                .map(aim -> new ArmedFault(world.moments(), aim, own -> hasStalled(own, patience.ofChecks(), outlook)))
                 .toList();
-        Trail trail = Trail.around(ambushes.get(0), world.moments());
-        List<Fault> faults = ambushes.stream().map(Ambush::arm).toList();
-        Optional<Judged> ofTest = watched(trial, ambushes, trail, outlook);
+        Trail trail = Trail.around(armedFaults.get(0), world.moments());
+        List<Fault> faults = armedFaults.stream().map(ArmedFault::arm).toList();
+        Optional<Judged> ofTest = watched(trial, armedFaults, trail, outlook);
         trail.close();
         outlook.close();
         Optional<Judged> ofFaults = undo(faults);
         Optional<Judged> judged =
                 firstDeath(world).or(() -> ofFaults).or(() -> ofTest).or(() -> brokenPromise(world));
-        List<Ambush> fired = fired(ambushes);
+        List<ArmedFault> fired = fired(armedFaults);
         if (judged.isPresent()) {
             throw fail(
                     judged.get().result(),
                     new Find(trial, planned, fired, trail, judged.get().failure()));
         }
-        end(Outcome.of(fired.size() < ambushes.size() ? Result.NOT_REACHED : Result.PASSED, ""));
+        end(Outcome.of(fired.size() < armedFaults.size() ? Result.NOT_REACHED : Result.PASSED, ""));
     }
 
     private static Result judge(Throwable failure, JoinedWorld world, Judge judge) {
@@ -119,13 +119,13 @@ final class FaultRun extends Run {
         return deaths.stream().findFirst();
     }
 
-    private Optional<Judged> watched(Trial trial, List<Ambush> ambushes, Trail trail, Outlook outlook) {
+    private Optional<Judged> watched(Trial trial, List<ArmedFault> armedFaults, Trail trail, Outlook outlook) {
         JoinedWorld world = trial.world();
         long beginNanos = System.nanoTime();
         Watchdog watchdog = new Watchdog(
                 world.members().get(0).engine(),
                 () -> hasDeaths(world)
-                        || isSilent(ambushes, outlook)
+                        || isSilent(armedFaults, outlook)
                         || System.nanoTime() - beginNanos > patience.ofRun().toNanos());
         try (watchdog) {
             trial.proceed();
@@ -135,13 +135,13 @@ final class FaultRun extends Run {
                     .<Throwable>map(NoProgressError::new)
                     .filter(stop -> !(failure instanceof CheckFailedError) && !Judge.isWait(failure))
                     .orElse(failure);
-            Judge judge = new Judge(world.moments(), fired(ambushes), trail, watchdog.stayBefore(failure), patience);
+            Judge judge = new Judge(world.moments(), fired(armedFaults), trail, watchdog.stayBefore(failure), patience);
             return Optional.of(new Judged(judge(seen, world, judge), seen));
         }
     }
 
-    private static List<Ambush> fired(List<Ambush> ambushes) {
-        return ambushes.stream().filter(ambush -> ambush.story().isPresent()).toList();
+    private static List<ArmedFault> fired(List<ArmedFault> armedFaults) {
+        return armedFaults.stream().filter(armed -> armed.story().isPresent()).toList();
     }
 
     private static boolean hasDeaths(JoinedWorld world) {
@@ -149,14 +149,14 @@ final class FaultRun extends Run {
     }
 
     /** A check of effects has its own patience, and then names what is missing. */
-    private boolean isSilent(List<Ambush> ambushes, Outlook outlook) {
-        List<Ambush> fired = fired(ambushes);
+    private boolean isSilent(List<ArmedFault> armedFaults, Outlook outlook) {
+        List<ArmedFault> fired = fired(armedFaults);
         return !fired.isEmpty()
                 && fired.stream()
                         .allMatch(fault -> !fault.isJudging() && hasStalled(fault, patience.ofWaits(), outlook));
     }
 
-    private boolean hasStalled(Ambush fault, Duration limit, Outlook outlook) {
+    private boolean hasStalled(ArmedFault fault, Duration limit, Outlook outlook) {
         Duration stall = fault.stall();
         return stall.compareTo(limit) >= 0 || (stall.compareTo(patience.ifSettled()) >= 0 && outlook.isSettled(fault));
     }

@@ -6,7 +6,7 @@ import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.application.InstanceFailure;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Trail;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param fired the faults whose moments have come
  */
-record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwable failure) {
+record Find(Trial trial, Case planned, List<ArmedFault> fired, Trail trail, Throwable failure) {
 
     private static final int MOST_CHARS = 300;
 
@@ -66,7 +66,7 @@ record Find(Trial trial, Case planned, List<Ambush> fired, Trail trail, Throwabl
     }
 
     private Stream<String> factsOfServers() {
-        return world().members().stream().flatMap(member -> member.production().factsOfUndoneWork().stream());
+        return world().members().stream().flatMap(member -> member.adapter().factsOfUndoneWork().stream());
     }
 
     private JoinedWorld world() {

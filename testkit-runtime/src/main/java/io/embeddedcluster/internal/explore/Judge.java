@@ -4,7 +4,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.Polling;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Trail;
 import io.embeddedcluster.world.ClusterStateException;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param stay of the test in the line that has failed
  */
-record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog.Stay> stay, Patience patience) {
+record Judge(Moments moments, List<ArmedFault> fired, Trail trail, Optional<Watchdog.Stay> stay, Patience patience) {
 
     /** A fault of this length takes a noticeable part of a test's wait, and a line that takes so long is a wait. */
     private static final Duration LONG = Duration.ofSeconds(1);
@@ -42,7 +42,7 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
         List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(20)
                 .toList();
-        if (fired.stream().anyMatch(Ambush::hasHitTheTest) || trail.hasLostInput()) {
+        if (fired.stream().anyMatch(ArmedFault::hasHitTheTest) || trail.hasLostInput()) {
             return Result.REACHED_THE_TEST;
         }
         if (failure instanceof NoProgressError) {
@@ -51,7 +51,7 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
         if (failure instanceof CheckFailedError check) {
             boolean onlyMisses = check.result().anomalies().stream()
                     .allMatch(anomaly -> anomaly.name().equals(CauseCheck.MISSING));
-            return onlyMisses && mayHaveClosedItsApplication() && fired.stream().anyMatch(Ambush::wasJudgedEarly)
+            return onlyMisses && mayHaveClosedItsApplication() && fired.stream().anyMatch(ArmedFault::wasJudgedEarly)
                     ? Result.JUDGED_EARLY
                     : Result.FOUND;
         }
@@ -98,7 +98,7 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
 
     /** {@return whether the application does more work after the failure, or might have done} */
     private boolean goesOn() {
-        if (mayHaveClosedItsApplication() && (fired.stream().anyMatch(Ambush::isLasting) || hasFaultUsedUpTheWait())) {
+        if (mayHaveClosedItsApplication() && (fired.stream().anyMatch(ArmedFault::isLasting) || hasFaultUsedUpTheWait())) {
             return true;
         }
         long before = moments.progressCount();
@@ -107,6 +107,6 @@ record Judge(Moments moments, List<Ambush> fired, Trail trail, Optional<Watchdog
                 LIMIT,
                 () -> moments.progressCount() > before
                         || fired.stream().allMatch(fault -> fault.stall().compareTo(patience.afterFailure()) >= 0));
-        return moments.progressCount() > before || fired.stream().anyMatch(Ambush::isLasting);
+        return moments.progressCount() > before || fired.stream().anyMatch(ArmedFault::isLasting);
     }
 }

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.hazard.Hazard;
-import io.embeddedcluster.internal.hazard.RequestRole;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.MomentCounts.Moment;
 import io.embeddedcluster.internal.moment.MomentCounts.Option;
 import java.util.ArrayList;
@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /** Lists the cases of an exploration, the most promising first. */
 final class Plan {
 
-    /** Only hazards up to this rank come in pairs. */
+    /** Only faults up to this rank come in pairs. */
     private static final int LAST_RANK_OF_PAIRS = 2;
 
-    /** How much a position adds to the rank of a hazard. At a middle occurrence, the application has both finished work and open work. */
+    /** How much a position adds to the rank of a fault. At a middle occurrence, the application has both finished work and open work. */
     private static final Map<String, Integer> RANK_OF_POSITION = Map.of("middle", 0, "last", 2, "first", 3);
 
     private static final int RANK_OF_READS = 3;
@@ -34,7 +34,7 @@ final class Plan {
     /** @throws PlanException if there is no case, or if a name in {@code except} leaves out nothing */
     static List<Case> of(List<Moment> moments, List<String> except) {
         List<Ranked> singles = moments.stream()
-                .sorted(Comparator.comparing((Moment moment) -> !moment.name().startsWith(Hazard.EFFECT))
+                .sorted(Comparator.comparing((Moment moment) -> !moment.name().startsWith(FaultType.EFFECT))
                         .thenComparingInt(
                                 moment -> -Collections.max(moment.counts().values())))
                 .flatMap(Plan::singles)
@@ -69,21 +69,21 @@ final class Plan {
         return varied.stream().sorted(BY_RANK).map(Ranked::planned);
     }
 
-    /** {@return one case for each hazard that the exploration leaves out, because it would hit the input of the test} */
+    /** {@return one case for each fault that the exploration leaves out, because it would hit the input of the test} */
     static List<Case> spared(List<Moment> moments) {
         return moments.stream()
-                .flatMap(moment -> moment.hazards().stream()
-                        .filter(hazard -> isSpared(moment, hazard))
-                        .map(hazard -> new Case("first", List.of(new Ambush.Aim(moment.name(), 1, hazard.name())))))
+                .flatMap(moment -> moment.faultTypes().stream()
+                        .filter(faultType -> isSpared(moment, faultType))
+                        .map(faultType -> new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, faultType.name())))))
                 .toList();
     }
 
-    private static boolean isSpared(Moment moment, Option hazard) {
-        return moment.isInput() && hazard.traits().contains(Hazard.Trait.SPARES_INPUT);
+    private static boolean isSpared(Moment moment, Option faultType) {
+        return moment.isInput() && faultType.traits().contains(FaultType.Trait.SPARES_INPUT);
     }
 
     private static Stream<Option> allowed(Moment moment) {
-        return moment.hazards().stream().filter(hazard -> !isSpared(moment, hazard));
+        return moment.faultTypes().stream().filter(faultType -> !isSpared(moment, faultType));
     }
 
     private static boolean isNamed(Case planned, String name) {
@@ -92,25 +92,25 @@ final class Plan {
 
     private static Stream<Ranked> singles(Moment moment) {
         return allowed(moment)
-                .flatMap(hazard -> calls(moment, hazard).entrySet().stream()
+                .flatMap(faultType -> calls(moment, faultType).entrySet().stream()
                         .map(call -> new Ranked(
-                                hazard.rank()
+                                faultType.rank()
                                         + (moment.role() == RequestRole.READS ? RANK_OF_READS : 0)
-                                        + rankOf(hazard, call.getKey(), call.getValue()),
+                                        + rankOf(faultType, call.getKey(), call.getValue()),
                                 new Case(
                                         call.getValue(),
-                                        List.of(new Ambush.Aim(moment.name(), call.getKey(), hazard.name()))))));
+                                        List.of(new ArmedFault.Aim(moment.name(), call.getKey(), faultType.name()))))));
     }
 
-    private static int rankOf(Option hazard, int call, String position) {
-        boolean isSwapped = hazard.traits().contains(Hazard.Trait.SUITS_FIRST_CALL);
+    private static int rankOf(Option faultType, int call, String position) {
+        boolean isSwapped = faultType.traits().contains(FaultType.Trait.SUITS_FIRST_CALL);
         String ranked = isSwapped && call == 1 ? "middle" : isSwapped && position.equals("middle") ? "first" : position;
         return RANK_OF_POSITION.getOrDefault(ranked, 0);
     }
 
     /** {@return the position of each occurrence to try} */
-    private static Map<Integer, String> calls(Moment moment, Option hazard) {
-        int count = moment.counts().getOrDefault(hazard.side(), 0);
+    private static Map<Integer, String> calls(Moment moment, Option faultType) {
+        int count = moment.counts().getOrDefault(faultType.side(), 0);
         Map<Integer, String> calls = new LinkedHashMap<>();
         if (count > 0) {
             calls.put(middle(count), "middle");
@@ -127,9 +127,9 @@ final class Plan {
     /** The second fault hits the next occurrence of the moment, which is the retry or the recovery. */
     private static Stream<Case> pairs(Moment moment) {
         List<Option> best = allowed(moment)
-                .filter(hazard -> hazard.rank() <= LAST_RANK_OF_PAIRS
+                .filter(faultType -> faultType.rank() <= LAST_RANK_OF_PAIRS
                         && moment.role() != RequestRole.READS
-                        && moment.counts().containsKey(hazard.side()))
+                        && moment.counts().containsKey(faultType.side()))
                 .toList();
         return best.stream().flatMap(first -> {
             int call = middle(moment.counts().getOrDefault(first.side(), 1));
@@ -138,8 +138,8 @@ final class Plan {
                     .map(second -> new Case(
                             "middle",
                             List.of(
-                                    new Ambush.Aim(moment.name(), call, first.name()),
-                                    new Ambush.Aim(moment.name(), call + 1, second.name()))));
+                                    new ArmedFault.Aim(moment.name(), call, first.name()),
+                                    new ArmedFault.Aim(moment.name(), call + 1, second.name()))));
         });
     }
 }

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.moment.Census;
+import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
@@ -80,16 +80,16 @@ public final class QuietRun extends Run {
     @Override
     void run(Trial trial) throws Throwable {
         JoinedWorld world = trial.world();
-        Census census = Census.begin(world.moments());
+        MomentCounter counter = MomentCounter.begin(world.moments());
         Duration longestGap;
-        try (census) {
+        try (counter) {
             trial.proceed();
             longestGap = world.moments().longestGap();
             world.check();
         } catch (Throwable failure) {
             throw failed(failure);
         }
-        MomentCounts counts = census.counts();
+        MomentCounts counts = counter.counts();
         end(Outcome.passed(
                 new Baseline(counts, longestGap, elapsed(), sources(world, counts), world.seed()),
                 title.isEmpty() ? new byte[0] : Explored.pageOf(title, world)));

@@ -96,7 +96,7 @@ final class Search {
                 .map(Map.Entry::getKey)
                 .filter(failed -> failed.aims().size() == 1 && failed.moment().equals(planned.moment()))
                 .noneMatch(failed ->
-                        planned.aims().stream().anyMatch(aim -> aim.hazard().equals(failed.faults())));
+                        planned.aims().stream().anyMatch(aim -> aim.fault().equals(failed.faults())));
     }
 
     private OpenRun begin(Case planned, Way how) {

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ public record Summary(
      * @param failure the first line of the failure, or empty
      * @param triedAgo for a case that was not tried, how many explorations ago it was tried last; otherwise 0
      */
-    record Row(String name, List<Ambush.Aim> aims, Result result, String failure, int triedAgo) {
+    record Row(String name, List<ArmedFault.Aim> aims, Result result, String failure, int triedAgo) {
 
         String moment() {
             return aims.get(0).moment();

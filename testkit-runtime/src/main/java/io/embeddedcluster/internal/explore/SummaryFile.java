@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.embeddedcluster.internal.config.SavedText;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -61,11 +61,11 @@ public final class SummaryFile {
         JsonObject json = new JsonObject();
         json.addProperty("name", row.name());
         JsonArray faults = new JsonArray();
-        for (Ambush.Aim aim : row.aims()) {
+        for (ArmedFault.Aim aim : row.aims()) {
             JsonObject fault = new JsonObject();
             fault.addProperty("moment", aim.moment());
             fault.addProperty("call", aim.call());
-            fault.addProperty("fault", aim.hazard());
+            fault.addProperty("fault", aim.fault());
             faults.add(fault);
         }
         json.add("faults", faults);
@@ -118,8 +118,8 @@ public final class SummaryFile {
     }
 
     private static Summary.Row row(JsonObject json) {
-        List<Ambush.Aim> aims = objects(json, "faults")
-                .map(fault -> new Ambush.Aim(
+        List<ArmedFault.Aim> aims = objects(json, "faults")
+                .map(fault -> new ArmedFault.Aim(
                         field(fault, "moment").getAsString(),
                         field(fault, "call").getAsInt(),
                         field(fault, "fault").getAsString()))

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public interface Trial {
      *
      * @param needsCheck whether only the check of the world shows the failure
      */
-    default String repetition(List<Ambush.Aim> aims, boolean needsCheck) {
+    default String repetition(List<ArmedFault.Aim> aims, boolean needsCheck) {
         return "To repeat it, use @Test, add a parameter World world, and begin the test with:\n\n"
                 + aims.stream().map(aim -> aim.code() + ";\n").collect(Collectors.joining())
                 + (needsCheck ? "\nEnd the test with world.check();\n" : "");

@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.fault;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,15 +38,15 @@ public final class ActiveFaults {
     /**
      * Adds a fault that has begun already.
      *
-     * @param disturbance what the engine does; it is ended only once
+     * @param injected what the engine does; it is ended only once
      */
-    public Fault add(String description, Disturbance disturbance) {
-        return add(new ActiveFault(description, disturbance, true));
+    public Fault add(String description, InjectedFault injected) {
+        return add(new ActiveFault(description, injected, true));
     }
 
     /** As {@link #add}, but {@link #all} leaves the fault out. */
-    public Fault addUnlisted(String description, Disturbance disturbance) {
-        return add(new ActiveFault(description, disturbance, false));
+    public Fault addUnlisted(String description, InjectedFault injected) {
+        return add(new ActiveFault(description, injected, false));
     }
 
     private Fault add(ActiveFault fault) {
@@ -70,14 +70,14 @@ public final class ActiveFaults {
     private final class ActiveFault implements Fault {
 
         private final String description;
-        private final Disturbance disturbance;
+        private final InjectedFault injected;
         private final boolean isListed;
         /** Each function stops the wait for an event or a time that would end this fault. */
         private final List<Runnable> waits = new CopyOnWriteArrayList<>();
 
-        ActiveFault(String description, Disturbance disturbance, boolean isListed) {
+        ActiveFault(String description, InjectedFault injected, boolean isListed) {
             this.description = description;
-            this.disturbance = disturbance;
+            this.injected = injected;
             this.isListed = isListed;
         }
 
@@ -88,13 +88,13 @@ public final class ActiveFaults {
 
         @Override
         public long timesFired() {
-            return disturbance.timesFired();
+            return injected.timesFired();
         }
 
         @Override
         public boolean isActive() {
             synchronized (active) {
-                return active.contains(this) && !disturbance.hasGivenUp();
+                return active.contains(this) && !injected.hasGivenUp();
             }
         }
 
@@ -125,7 +125,7 @@ public final class ActiveFaults {
                 }
             }
             waits.forEach(Runnable::run);
-            disturbance.end();
+            injected.end();
             long count = timesFired();
             engine.record("heal", description + " fired=" + count);
             if (count == 0) {

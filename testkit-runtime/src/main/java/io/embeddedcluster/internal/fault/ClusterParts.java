@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.Engine;
-import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
@@ -68,7 +68,7 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
     }
 
     /** {@return the cluster as applications and explorations see it} */
-    public Production production() {
-        return faults.production();
+    public SystemAdapter adapter() {
+        return faults.adapter();
     }
 }

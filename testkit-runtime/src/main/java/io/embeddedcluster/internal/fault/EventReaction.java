@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultsAtEvent;
 import io.embeddedcluster.fault.Reaction;
 import io.embeddedcluster.history.JournalEntry;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,7 +41,7 @@ public record EventReaction(
                 act(description, action, faultsAt.apply(entry));
             }
         });
-        return active.add(description, Disturbance.of(firedCount::get, end));
+        return active.add(description, InjectedFault.of(firedCount::get, end));
     }
 
     private static void act(String description, Consumer<FaultsAtEvent> action, FaultsAtEvent faults) {

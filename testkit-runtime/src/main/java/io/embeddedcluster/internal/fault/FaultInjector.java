@@ -11,12 +11,12 @@ import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -138,9 +138,9 @@ public class FaultInjector implements ClusterFaults {
         List<String> names = nodes.get().stream().map(ClusterNode::name).toList();
         String description = "outage of " + names;
         active.require(NodeCapability.LINK_FAULTS, description);
-        List<Disturbance> refusals =
+        List<InjectedFault> refusals =
                 names.stream().map(node -> engine.links().turnAway(node, false)).toList();
-        Fault outage = active.add(description, Disturbance.of(() -> 1, () -> refusals.forEach(Disturbance::end)));
+        Fault outage = active.add(description, InjectedFault.of(() -> 1, () -> refusals.forEach(InjectedFault::end)));
         int unusedCount = chosen(names.stream()
                         .map(node -> new LinkName(LinkName.CLIENT, node))
                         .toList())
@@ -217,8 +217,8 @@ public class FaultInjector implements ClusterFaults {
     }
 
     /** {@return this cluster as applications and explorations see it} */
-    protected Production production() {
-        return new Production(engine.name() + ".nodes", nodes);
+    protected SystemAdapter adapter() {
+        return new SystemAdapter(engine.name() + ".nodes", nodes);
     }
 
     @Override

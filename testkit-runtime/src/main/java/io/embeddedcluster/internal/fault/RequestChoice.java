@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestVerdict;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -98,10 +98,10 @@ public final class RequestChoice {
         if (killsNode) {
             active.require(NodeCapability.KILL, description);
         }
-        Disturbance disturbance = engine.edges()
+        InjectedFault injected = engine.edges()
                 .disturb(nodes, description, new RequestFault(this::contains, firing, ofRequest, ofAnswer, killsNode));
-        return active.add(description, Disturbance.of(disturbance::timesFired, () -> {
-            disturbance.end();
+        return active.add(description, InjectedFault.of(injected::timesFired, () -> {
+            injected.end();
             whenEnded.run();
         }));
     }

@@ -4,7 +4,7 @@ import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.FaultSchedule;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -206,7 +206,7 @@ public record SeededSchedule(
     public record Running(Fault fault, BooleanSupplier mustLast) {}
 
     /** The repeated turns of a nemesis. */
-    private record Turns(Nemesis nemesis, Runnable stop) implements Disturbance {
+    private record Turns(Nemesis nemesis, Runnable stop) implements InjectedFault {
 
         @Override
         public long timesFired() {

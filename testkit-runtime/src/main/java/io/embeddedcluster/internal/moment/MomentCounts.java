@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.moment;
 
-import io.embeddedcluster.internal.hazard.Hazard;
-import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import java.io.Serializable;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The moments of one run without faults, under four kinds of names, from the most exact to the widest. A worker sends this record to the test's JVM.
  *
- * @param stepCount the number of answers and effects; the counts are complete only up to {@link Census#MOST_STEPS}
+ * @param stepCount the number of answers and effects; the counts are complete only up to {@link MomentCounter#MOST_STEPS}
  * @param sources the topics and queues from which a client has received messages
  * @param lists the lists that have got an effect
  */
@@ -32,11 +32,11 @@ public record MomentCounts(
     /** If one kind of request of one client has more subjects, all of them are one moment. */
     private static final int MOST_SUBJECTS = 6;
 
-    /** What a plan must know of a {@link Hazard}. */
-    public record Option(String name, Hazard.Side side, int rank, Set<Hazard.Trait> traits) implements Serializable {
+    /** What a plan must know of a {@link FaultType}. */
+    public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits) implements Serializable {
 
-        static Option of(Hazard hazard) {
-            return new Option(hazard.name(), hazard.side(), hazard.rank(), hazard.traits());
+        static Option of(FaultType faultType) {
+            return new Option(faultType.name(), faultType.side(), faultType.rank(), faultType.traits());
         }
     }
 
@@ -44,11 +44,11 @@ public record MomentCounts(
      * One moment.
      *
      * @param counts how often each side came, at least
-     * @param hazards what can happen at the moment
+     * @param faultTypes what can happen at the moment
      * @param isInput whether the test itself seems to send the message
      */
     public record Moment(
-            String name, RequestRole role, Map<Hazard.Side, Integer> counts, List<Option> hazards, boolean isInput)
+            String name, RequestRole role, Map<FaultType.Side, Integer> counts, List<Option> faultTypes, boolean isInput)
             implements Serializable {}
 
     /**
@@ -71,7 +71,7 @@ public record MomentCounts(
         return Stream.of(widest, wide, ofAnyClient, bySubject)
                 .map(counts -> counts.get(moment))
                 .filter(Objects::nonNull)
-                .mapToInt(count -> count.moment().counts().getOrDefault(Hazard.Side.AFTER, 0))
+                .mapToInt(count -> count.moment().counts().getOrDefault(FaultType.Side.AFTER, 0))
                 .findFirst()
                 .orElse(0);
     }
@@ -125,10 +125,10 @@ public record MomentCounts(
     /** {@return the moment with the smaller counts of both runs} */
     private static Moment least(Count own, Map<String, Count> others) {
         Moment moment = own.moment();
-        Map<Hazard.Side, Integer> counts = new EnumMap<>(moment.counts());
+        Map<FaultType.Side, Integer> counts = new EnumMap<>(moment.counts());
         Optional.ofNullable(others.get(moment.name()))
                 .ifPresent(other -> counts.replaceAll(
                         (side, count) -> Math.min(count, other.moment().counts().getOrDefault(side, count))));
-        return new Moment(moment.name(), moment.role(), counts, moment.hazards(), moment.isInput());
+        return new Moment(moment.name(), moment.role(), counts, moment.faultTypes(), moment.isInput());
     }
 }

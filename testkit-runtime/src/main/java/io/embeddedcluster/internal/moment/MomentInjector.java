@@ -4,7 +4,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.world.MomentFaults;
 import java.time.Duration;
 
-/** Lets a test inject a hazard at a moment. */
+/** Lets a test inject a fault at a moment. */
 public record MomentInjector(Moments moments, String moment, int call) implements MomentFaults {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -27,12 +27,12 @@ public record MomentInjector(Moments moments, String moment, int call) implement
 
     @Override
     public Fault inject(String fault) {
-        Ambush ambush = new Ambush(
-                moments, new Ambush.Aim(moment, call, fault), own -> own.stall().compareTo(PATIENCE) >= 0);
-        if (!ambush.knownHazards().contains(fault)) {
+        ArmedFault armed = new ArmedFault(
+                moments, new ArmedFault.Aim(moment, call, fault), own -> own.stall().compareTo(PATIENCE) >= 0);
+        if (!armed.knownFaultTypes().contains(fault)) {
             throw new IllegalArgumentException("fault: " + fault
-                    + " (expected: one that these servers and their engines have: " + ambush.knownHazards() + ")");
+                    + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");
         }
-        return ambush.arm();
+        return armed.arm();
     }
 }

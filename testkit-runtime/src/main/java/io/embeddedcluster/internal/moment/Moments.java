@@ -11,9 +11,9 @@ import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.effect.EffectWatcher;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.hazard.Hazard;
-import io.embeddedcluster.internal.hazard.Production;
-import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
@@ -101,7 +101,7 @@ public final class Moments implements AutoCloseable {
             applications.add(application);
         }
         return member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)
-                ? member.engine().edges().install("moments", node -> new Requests(member, member.production(), node))
+                ? member.engine().edges().install("moments", node -> new Requests(member, member.adapter(), node))
                 : () -> {};
     }
 
@@ -118,7 +118,7 @@ public final class Moments implements AutoCloseable {
     /** {@return whether the servers will never deliver another message of the present ones} */
     boolean isDrained() {
         List<Boolean> answers = members().stream()
-                .flatMap(member -> member.production().isDrained().stream())
+                .flatMap(member -> member.adapter().isDrained().stream())
                 .toList();
         return !answers.isEmpty() && !answers.contains(false);
     }
@@ -126,7 +126,7 @@ public final class Moments implements AutoCloseable {
     /** {@return how long the clients of the slowest system wait before they connect again} */
     Duration reconnectPause() {
         return members().stream()
-                .map(member -> member.production().reconnectPause())
+                .map(member -> member.adapter().reconnectPause())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }
@@ -158,52 +158,52 @@ public final class Moments implements AutoCloseable {
 
     private final class Requests implements RequestRule {
         private final ClusterParts member;
-        private final Production production;
+        private final SystemAdapter adapter;
         private final String node;
 
-        Requests(ClusterParts member, Production production, String node) {
+        Requests(ClusterParts member, SystemAdapter adapter, String node) {
             this.member = member;
-            this.production = production;
+            this.adapter = adapter;
             this.node = node;
         }
 
         @Override
         public RequestVerdict onRequest(EdgeRequest request) {
-            return ask(request, Hazard.Side.BEFORE)
+            return ask(request, FaultType.Side.BEFORE)
                     .map(RequestVerdict.class::cast)
                     .orElse(RequestVerdict.PASS);
         }
 
         @Override
         public AnswerVerdict onAnswer(EdgeRequest request) {
-            return ask(request, Hazard.Side.AFTER)
+            return ask(request, FaultType.Side.AFTER)
                     .map(AnswerVerdict.class::cast)
                     .orElse(AnswerVerdict.PASS);
         }
 
-        private Optional<Verdict> ask(EdgeRequest request, Hazard.Side side) {
-            RequestRole role = production.role(request.api());
+        private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
+            RequestRole role = adapter.role(request.api());
             if (request.isInVain() && !request.isFromNode() && role == RequestRole.WRITES) {
                 Occurrence write = occurrence(request, role, side);
                 listeners.forEach(listener -> listener.inVain(write));
             }
-            if (role == RequestRole.SUBSCRIBES && side == Hazard.Side.BEFORE) {
+            if (role == RequestRole.SUBSCRIBES && side == FaultType.Side.BEFORE) {
                 listeners.forEach(listener -> listener.subscribes(occurrence(request, role, side)));
             }
             if (request.isFromNode()
                     || request.isInVain()
                     || role == RequestRole.NONE
                     || role == RequestRole.SUBSCRIBES
-                    || (role == RequestRole.RECEIVES && side == Hazard.Side.BEFORE)) {
+                    || (role == RequestRole.RECEIVES && side == FaultType.Side.BEFORE)) {
                 return Optional.empty();
             }
-            if (!hasEffects && side == Hazard.Side.AFTER && production.showsProgress(request.api())) {
+            if (!hasEffects && side == FaultType.Side.AFTER && adapter.showsProgress(request.api())) {
                 progress();
             }
             return show(occurrence(request, role, side));
         }
 
-        private Occurrence occurrence(EdgeRequest request, RequestRole role, Hazard.Side side) {
+        private Occurrence occurrence(EdgeRequest request, RequestRole role, FaultType.Side side) {
             return new Occurrence(
                     member,
                     node,
@@ -224,8 +224,8 @@ public final class Moments implements AutoCloseable {
         }
 
         @Override
-        public void at(String list, Optional<Instance> instance, Hazard.Side side) {
-            if (side == Hazard.Side.AFTER) {
+        public void at(String list, Optional<Instance> instance, FaultType.Side side) {
+            if (side == FaultType.Side.AFTER) {
                 hasEffects = true;
                 progress();
             }
@@ -233,7 +233,7 @@ public final class Moments implements AutoCloseable {
                     first,
                     "",
                     new EdgeRequest(
-                            Hazard.EFFECT, "", "", 0, new TreeSet<>(Set.of(new RequestSubject("list", list))), false),
+                            FaultType.EFFECT, "", "", 0, new TreeSet<>(Set.of(new RequestSubject("list", list))), false),
                     RequestRole.WRITES,
                     side,
                     instance));

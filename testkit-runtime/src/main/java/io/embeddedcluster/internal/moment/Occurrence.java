@@ -3,8 +3,8 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.hazard.Hazard;
-import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.world.Instance;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ record Occurrence(
         String node,
         EdgeRequest request,
         RequestRole role,
-        Hazard.Side side,
+        FaultType.Side side,
         Optional<Instance> instance) {
 
     /** The parts of a name that differ between two runs: UUIDs, hash codes, long hexadecimal numbers, and decimal numbers. */
@@ -36,7 +36,7 @@ record Occurrence(
     private static final int MOST_NAME_CHARS = 80;
 
     boolean isEffect() {
-        return request.api().equals(Hazard.EFFECT);
+        return request.api().equals(FaultType.EFFECT);
     }
 
     /** {@return whether a client gets messages of a topic or queue} */
@@ -121,14 +121,14 @@ record Occurrence(
                 .or(() -> Optional.of(request.clientId()).filter(id -> !id.isEmpty()));
     }
 
-    /** {@return the first of these hazards with each name, if it can come at this moment} A hazard of a system stands before the common hazard. */
-    Stream<Hazard> suitable(List<Hazard> hazards) {
-        return hazards.stream()
-                .filter(hazard ->
-                        hazard.apis().test(request.api()) && hazard.requests().test(request))
-                .collect(Collectors.toMap(Hazard::name, hazard -> hazard, (first, next) -> first, LinkedHashMap::new))
+    /** {@return the first of these faults with each name, if it can come at this moment} A fault of a system stands before the common fault. */
+    Stream<FaultType> suitable(List<FaultType> faultTypes) {
+        return faultTypes.stream()
+                .filter(faultType ->
+                        faultType.apis().test(request.api()) && faultType.requests().test(request))
+                .collect(Collectors.toMap(FaultType::name, faultType -> faultType, (first, next) -> first, LinkedHashMap::new))
                 .values()
                 .stream()
-                .filter(hazard -> instance.isPresent() || !hazard.traits().contains(Hazard.Trait.NEEDS_INSTANCE));
+                .filter(faultType -> instance.isPresent() || !faultType.traits().contains(FaultType.Trait.NEEDS_INSTANCE));
     }
 }

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.edge.Verdict;
-import io.embeddedcluster.internal.hazard.Hazard;
-import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public final class Outlook implements Moments.Listener, AutoCloseable {
     }
 
     /** {@return whether no message will come to a consumer any more, and no client has a reason to try again} Threading: no event loop. */
-    public boolean isSettled(Ambush fault) {
+    public boolean isSettled(ArmedFault fault) {
         Hit hit = fault.hit().orElseThrow();
         return moments.isDrained()
                 ? !mayHaveDisturbedWriter(hit) || hasLostSilently(hit)
@@ -92,7 +92,7 @@ public final class Outlook implements Moments.Listener, AutoCloseable {
 
     private synchronized boolean mayHaveDisturbedWriter(Hit hit) {
         boolean reachesAllClients = Collections.disjoint(
-                hit.hazard().traits(), Set.of(Hazard.Trait.NEEDS_INSTANCE, Hazard.Trait.LEAVES_NO_TRACE));
+                hit.faultType().traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.LEAVES_NO_TRACE));
         return isWrite(hit.occurrence())
                 || (reachesAllClients && hasApplicationWritten)
                 || isOfSource(hit.occurrence());

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ final class Senders {
     /** Threading: any thread but an event loop. */
     boolean hasTestLostMessage() {
         Collection<EdgeRequest> excused = ofApplication();
-        return moments.members().stream().anyMatch(member -> member.production().hasLostUnsafeMessage(excused));
+        return moments.members().stream().anyMatch(member -> member.adapter().hasLostUnsafeMessage(excused));
     }
 
     private synchronized List<EdgeRequest> ofApplication() {

@@ -3,8 +3,8 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
-import io.embeddedcluster.internal.hazard.Hazard;
-import io.embeddedcluster.internal.hazard.RequestRole;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +81,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
 
     private record Input(RequestSubject source, boolean isOfInstance) {}
 
-    private final Ambush fault;
+    private final ArmedFault fault;
     private final Deque<Step> before = new ArrayDeque<>();
 
     /** The first step with each key after the fault. */
@@ -100,13 +100,13 @@ public final class Trail implements Moments.Listener, AutoCloseable {
     private boolean isCut;
     private Runnable removal = () -> {};
 
-    private Trail(Ambush fault, Moments moments) {
+    private Trail(ArmedFault fault, Moments moments) {
         this.fault = fault;
         this.senders = new Senders(moments);
     }
 
     /** Begins to listen. Arm the fault afterwards, so that the trail sees each step first. */
-    public static Trail around(Ambush fault, Moments moments) {
+    public static Trail around(ArmedFault fault, Moments moments) {
         Trail trail = new Trail(fault, moments);
         trail.removal = moments.listen(trail);
         return trail;
@@ -116,7 +116,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
         senders.note(occurrence);
         noteInput(occurrence);
-        if (occurrence.side() != Hazard.Side.AFTER && occurrence.role() != RequestRole.DELIVERS) {
+        if (occurrence.side() != FaultType.Side.AFTER && occurrence.role() != RequestRole.DELIVERS) {
             return Optional.empty();
         }
         momentCount += occurrence.isOf(fault.aim().moment()) ? 1 : 0;
@@ -238,7 +238,7 @@ public final class Trail implements Moments.Listener, AutoCloseable {
 
     /** If an instance dies between a write and its effect, the write can mark work as done. A write before the last message belongs to older work. */
     private Optional<String> writesWithoutEffect() {
-        if (!hit().isEffect() || !hit().isOfInstance() || hit().occurrence().side() != Hazard.Side.BEFORE) {
+        if (!hit().isEffect() || !hit().isOfInstance() || hit().occurrence().side() != FaultType.Side.BEFORE) {
             return Optional.empty();
         }
         return inOrder(earlier().stream()

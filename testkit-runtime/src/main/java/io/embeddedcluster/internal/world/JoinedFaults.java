@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.Toxic;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -51,18 +51,18 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
         String description = "split " + one.stream().map(End::name).toList() + " from "
                 + other.stream().map(End::name).toList();
         links.keySet().forEach(owner -> owner.active().require(NodeCapability.LINK_FAULTS, description));
-        List<Disturbance> cuts = new ArrayList<>();
+        List<InjectedFault> cuts = new ArrayList<>();
         links.forEach((owner, own) -> cuts.add(owner.engine().links().disturb(own, description, new Toxic.Cut(), 1)));
         return members.get()
                 .get(0)
                 .active()
                 .add(
                         description,
-                        Disturbance.of(
+                        InjectedFault.of(
                                 () -> cuts.stream()
-                                        .mapToLong(Disturbance::timesFired)
+                                        .mapToLong(InjectedFault::timesFired)
                                         .sum(),
-                                () -> cuts.forEach(Disturbance::end)));
+                                () -> cuts.forEach(InjectedFault::end)));
     }
 
     /** A node knows a node of another cluster only by its address. */

@@ -6,7 +6,7 @@ import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.ServiceLink;
 
@@ -17,8 +17,8 @@ record LinkHandle(RunningCluster cluster) implements ServiceLink {
     static EngineHandle clusterOf(String name, LinkEngine engine) {
         return new EngineHandle(engine, (active, nodes) -> new FaultInjector(engine, active, nodes) {
             @Override
-            protected Production production() {
-                return new Production("link." + name, nodes);
+            protected SystemAdapter adapter() {
+                return new SystemAdapter("link." + name, nodes);
             }
         });
     }

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.moment.Ambush;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlierResultsTest {
 
     private static final List<Case> PLAN = IntStream.range(0, 40)
-            .mapToObj(index -> new Case("middle", List.of(new Ambush.Aim("SET", 1, "fault-" + index))))
+            .mapToObj(index -> new Case("middle", List.of(new ArmedFault.Aim("SET", 1, "fault-" + index))))
             .toList();
 
     @TempDir

@@ -4,7 +4,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -217,7 +217,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public Disturbance plant(BrokerBug bug, String description) {
+    public InjectedFault plant(BrokerBug bug, String description) {
         return running.bugs().plant(bug, () -> running.live().journal().record("cluster", "fault-fired", description));
     }
 

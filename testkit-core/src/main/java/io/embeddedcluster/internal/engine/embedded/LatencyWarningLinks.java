@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.fault.Toxic;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.live.FabricLinks;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
@@ -31,7 +31,7 @@ final class LatencyWarningLinks extends FabricLinks {
     }
 
     @Override
-    public Disturbance disturb(Collection<LinkName> links, String description, Toxic toxic, double share) {
+    public InjectedFault disturb(Collection<LinkName> links, String description, Toxic toxic, double share) {
         if (toxic instanceof Toxic.Latency latency && links.stream().anyMatch(this::isOfQuorum)) {
             warnIfSessionsEnd(description, latency.latency().plus(latency.jitter()));
         }

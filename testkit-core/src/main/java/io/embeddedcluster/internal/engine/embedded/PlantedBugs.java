@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.fault.BrokerBug;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,10 +12,10 @@ final class PlantedBugs {
     private final List<Planting> plantings = new CopyOnWriteArrayList<>();
 
     /** @param atFirstFiring runs on the event loop of a broker */
-    Disturbance plant(BrokerBug bug, Runnable atFirstFiring) {
+    InjectedFault plant(BrokerBug bug, Runnable atFirstFiring) {
         Planting planting = new Planting(bug, atFirstFiring, new AtomicLong());
         plantings.add(planting);
-        return Disturbance.of(planting.count()::get, () -> plantings.remove(planting));
+        return InjectedFault.of(planting.count()::get, () -> plantings.remove(planting));
     }
 
     /** {@return whether the bug is planted} Counts a firing, so ask only if the bug would change a decision. */

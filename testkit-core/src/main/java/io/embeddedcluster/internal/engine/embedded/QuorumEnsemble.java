@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.SessionClient;
 import io.embeddedcluster.internal.engine.kafka.SessionState;
@@ -81,9 +81,9 @@ final class QuorumEnsemble implements Ensemble {
     }
 
     @Override
-    public Disturbance hold(long session) {
+    public InjectedFault hold(long session) {
         EnsembleSessions.Hold hold = sessions.hold(session);
-        return Disturbance.of(hold::count, hold::release);
+        return InjectedFault.of(hold::count, hold::release);
     }
 
     @Override

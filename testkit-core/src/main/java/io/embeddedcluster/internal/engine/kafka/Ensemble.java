@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -40,8 +40,8 @@ public interface Ensemble {
      */
     boolean disconnect(long session);
 
-    /** Stops all data between the client of a session and all servers, until the caller ends the returned disturbance. */
-    Disturbance hold(long session);
+    /** Stops all data between the client of a session and all servers, until the caller ends the returned fault. */
+    InjectedFault hold(long session);
 
     /** Makes all servers but one refuse the client of a session, until {@link #admitAnywhere} is called. */
     void admitOnlyAt(long session, int node);

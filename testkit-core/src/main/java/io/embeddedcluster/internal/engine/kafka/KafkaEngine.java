@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.engine.kafka;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.effect.MessageSources;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeControl;
 import java.util.List;
@@ -107,7 +107,7 @@ public interface KafkaEngine extends Engine {
      *
      * @param description for the journal
      */
-    default Disturbance plant(BrokerBug bug, String description) {
+    default InjectedFault plant(BrokerBug bug, String description) {
         throw new IllegalStateException(
                 "engine " + name() + " has the capability PLANTED_BUGS, but cannot plant " + bug);
     }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.SessionClient;
@@ -55,7 +55,7 @@ record Controllers(BrokerAdmin admin) implements Ensemble {
     }
 
     @Override
-    public Disturbance hold(long session) {
+    public InjectedFault hold(long session) {
         throw noSessions();
     }
 

@@ -115,7 +115,7 @@ record KafkaDisruptions(KafkaEngine engine, ActiveFaults active) {
                         .isPresent())
                 .toList();
         return Disruption.oneOf(ofClients, random)
-                .filter(id -> SessionHazards.expire(ensemble, id))
+                .filter(id -> SessionFaultTypes.expire(ensemble, id))
                 .map(id -> Begun.once("session 0x" + Long.toHexString(id)));
     }
 }

@@ -16,7 +16,7 @@ import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.EventReaction;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.hazard.Production;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -104,8 +104,8 @@ public class KafkaFaults extends FaultInjector implements Faults {
     }
 
     @Override
-    protected Production production() {
-        return new KafkaProduction(nodes, engine, this);
+    protected SystemAdapter adapter() {
+        return new KafkaAdapter(nodes, engine, this);
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.GroupFaults;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -54,7 +54,7 @@ record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId)
     Optional<Fault> tryToAddMember() {
         return coordinator()
                 .addMember(groupId)
-                .map(leaving -> active.add("another member in group " + groupId, Disturbance.of(() -> 1, leaving)));
+                .map(leaving -> active.add("another member in group " + groupId, InjectedFault.of(() -> 1, leaving)));
     }
 
     @Override

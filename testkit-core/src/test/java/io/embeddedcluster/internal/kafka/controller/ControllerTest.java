@@ -553,7 +553,7 @@ final class ControllerTest {
     @Test
     void recoversAfterRandomDisturbances() {
         for (int seed = 0; seed < 30; seed++) {
-            new Disturbance(seed).run();
+            new InjectedFault(seed).run();
         }
     }
 
@@ -609,12 +609,12 @@ final class ControllerTest {
     }
 
     /** The random events of one seed. */
-    private static final class Disturbance {
+    private static final class InjectedFault {
 
         private final Random random;
         private final ControllerTest cluster = new ControllerTest();
 
-        Disturbance(int seed) {
+        InjectedFault(int seed) {
             random = new Random(seed);
         }
 

@@ -33,7 +33,7 @@ public final class FakeTree implements ZnodeStore {
         this.host = host;
     }
 
-    // ----------------------------------------------------------------------------------- disturbances
+    // ----------------------------------------------------------------------------------- faults
 
     /** Breaks the connection after the next write is done, before its answer arrives. */
     public void loseNextReply() {
@@ -79,7 +79,7 @@ public final class FakeTree implements ZnodeStore {
         connected(true);
     }
 
-    /** Ends all disturbances, and connects again if necessary. */
+    /** Ends all faults, and connects again if necessary. */
     public void heal() {
         isReplyLost = false;
         if (!isConnected) {

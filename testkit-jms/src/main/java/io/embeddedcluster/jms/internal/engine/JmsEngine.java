@@ -6,7 +6,7 @@ import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.Links;
@@ -242,13 +242,13 @@ public final class JmsEngine extends LiveEngine {
     public Links links() {
         return new FabricLinks(live) {
             @Override
-            public Disturbance disturb(Collection<LinkName> links, String description, Toxic toxic, double share) {
+            public InjectedFault disturb(Collection<LinkName> links, String description, Toxic toxic, double share) {
                 requireTraffic(links, description);
                 return super.disturb(links, description, toxic, share);
             }
 
             @Override
-            public Disturbance forget(
+            public InjectedFault forget(
                     Collection<LinkName> links, String description, double share, boolean resetsSender) {
                 requireTraffic(links, description);
                 return super.forget(links, description, share, resetsSender);

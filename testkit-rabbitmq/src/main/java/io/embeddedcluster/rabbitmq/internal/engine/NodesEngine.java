@@ -5,7 +5,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -157,19 +157,19 @@ public final class NodesEngine extends RabbitEngine {
     }
 
     @Override
-    public Disturbance plant(Promise promise) {
+    public InjectedFault plant(Promise promise) {
         AtomicLong count = new AtomicLong();
         if (brokenPromises.putIfAbsent(promise, count) != null) {
             throw new IllegalStateException("the bug is planted already");
         }
-        return Disturbance.of(count::get, () -> brokenPromises.remove(promise));
+        return InjectedFault.of(count::get, () -> brokenPromises.remove(promise));
     }
 
     @Override
-    public Disturbance raise(int node, Alarm alarm) {
+    public InjectedFault raise(int node, Alarm alarm) {
         raisedAlarms.get(node - 1).add(alarm);
         checkAlarms(node);
-        return Disturbance.of(() -> 1, () -> {
+        return InjectedFault.of(() -> 1, () -> {
             raisedAlarms.get(node - 1).remove(alarm);
             checkAlarms(node);
         });

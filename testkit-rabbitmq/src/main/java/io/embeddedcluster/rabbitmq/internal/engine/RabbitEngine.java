@@ -1,6 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
@@ -96,10 +96,10 @@ public abstract class RabbitEngine extends LiveEngine {
     public abstract InetSocketAddress management(int number);
 
     /** Raises an alarm at the node with this number. */
-    public abstract Disturbance raise(int number, Alarm alarm);
+    public abstract InjectedFault raise(int number, Alarm alarm);
 
     /** Lets all nodes break a promise. */
-    public Disturbance plant(Promise promise) {
+    public InjectedFault plant(Promise promise) {
         throw new UnsupportedOperationException("a planted bug is not supported by engine " + name());
     }
 

@@ -2,7 +2,7 @@ package io.embeddedcluster.rabbitmq.internal.real;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -206,9 +206,9 @@ public final class RealRabbitEngine extends RabbitEngine {
     }
 
     @Override
-    public Disturbance raise(int number, Alarm alarm) {
+    public InjectedFault raise(int number, Alarm alarm) {
         changeAlarms(Map.entry(number, alarm), raisedAlarms::add);
-        return Disturbance.of(() -> 1, () -> changeAlarms(Map.entry(number, alarm), raisedAlarms::remove));
+        return InjectedFault.of(() -> 1, () -> changeAlarms(Map.entry(number, alarm), raisedAlarms::remove));
     }
 
     private synchronized void changeAlarms(

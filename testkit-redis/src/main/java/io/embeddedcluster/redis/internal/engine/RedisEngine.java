@@ -4,7 +4,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
@@ -222,7 +222,7 @@ public final class RedisEngine extends ServersEngine {
     }
 
     @Override
-    public Disturbance freezeTopology(String node) {
+    public InjectedFault freezeTopology(String node) {
         if (!isCluster()) {
             throw new IllegalStateException(node + " has no topology (expected: a node of a Redis Cluster)");
         }
@@ -233,7 +233,7 @@ public final class RedisEngine extends ServersEngine {
                         () -> new IllegalStateException(node + " is down or paused (expected: a node that answers)"));
         FrozenTopology frozen = frozenTopologies.get(index);
         frozen.add(picture);
-        return Disturbance.of(picture::shownCount, () -> frozen.remove(picture));
+        return InjectedFault.of(picture::shownCount, () -> frozen.remove(picture));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.embeddedcluster.redis.internal.engine;
 
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -108,7 +108,7 @@ public abstract class ServersEngine extends LiveEngine {
      *
      * @throws IllegalStateException if the servers are no cluster, or if the node is down or paused
      */
-    public abstract Disturbance freezeTopology(String node);
+    public abstract InjectedFault freezeTopology(String node);
 
     /**
      * Returns all acknowledged writes that the present data does not contain.

@@ -3,7 +3,7 @@ package io.embeddedcluster.redis.internal.real;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -140,7 +140,7 @@ public final class RealRedisEngine extends ServersEngine {
     }
 
     @Override
-    public Disturbance freezeTopology(String node) {
+    public InjectedFault freezeTopology(String node) {
         throw unsupported("a frozen topology");
     }
 

@@ -56,7 +56,7 @@ final class DisturbedServers {
         splits.clear();
     }
 
-    /** Ends all disturbances, and gives the replicas time to catch up. */
+    /** Ends all faults, and gives the replicas time to catch up. */
     void makePeace() {
         heal();
         startAll();

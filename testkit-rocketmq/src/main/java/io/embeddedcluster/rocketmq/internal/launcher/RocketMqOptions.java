@@ -3,7 +3,7 @@ package io.embeddedcluster.rocketmq.internal.launcher;
 import io.embeddedcluster.internal.command.LaunchedSystem;
 import io.embeddedcluster.rocketmq.RocketMqCluster;
 import io.embeddedcluster.rocketmq.RocketMqClusterBuilder;
-import io.embeddedcluster.rocketmq.internal.hazard.NodeFaults;
+import io.embeddedcluster.rocketmq.internal.catalog.NodeFaults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine.live;
 
 import io.embeddedcluster.fault.Toxic;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.host.Fabric;
@@ -27,14 +27,14 @@ public class FabricLinks implements Links {
     }
 
     @Override
-    public Disturbance disturb(Collection<LinkName> links, String description, Toxic toxic, double share) {
+    public InjectedFault disturb(Collection<LinkName> links, String description, Toxic toxic, double share) {
         InstalledToxic installed = InstalledToxic.install(
                 live.fabric(),
                 links.stream().map(this::link).toList(),
                 toxic,
                 share,
                 link -> live.faultRandom(description + " " + link.name()));
-        return Disturbance.of(installed::firedCount, installed::remove);
+        return InjectedFault.of(installed::firedCount, installed::remove);
     }
 
     private Link link(LinkName name) {
@@ -53,11 +53,11 @@ public class FabricLinks implements Links {
     }
 
     @Override
-    public final Disturbance turnAway(String node, boolean isSilent) {
+    public final InjectedFault turnAway(String node, boolean isSilent) {
         NodeSlot<?> slot = live.slot(node);
         AcceptPolicy how = isSilent ? AcceptPolicy.IGNORE : AcceptPolicy.REFUSE;
         slot.turnAway(how, true);
-        return Disturbance.of(() -> 1, () -> slot.turnAway(how, false));
+        return InjectedFault.of(() -> 1, () -> slot.turnAway(how, false));
     }
 
     @Override
@@ -76,7 +76,7 @@ public class FabricLinks implements Links {
     }
 
     @Override
-    public Disturbance forget(Collection<LinkName> links, String description, double share, boolean resetsSender) {
+    public InjectedFault forget(Collection<LinkName> links, String description, double share, boolean resetsSender) {
         Forgetting fault = new Forgetting(share, live.faultRandom(description));
         for (LinkName sent : fromNodes(links)) {
             Forgetting.Reset reset = !resetsSender
@@ -89,7 +89,7 @@ public class FabricLinks implements Links {
                                 + " and votes and heartbeats travel without one (expected: a cut, a black hole, or nodes that are connected)");
             }
         }
-        return Disturbance.of(fault::connectionCount, fault::end);
+        return InjectedFault.of(fault::connectionCount, fault::end);
     }
 
     /** A connection uses two links, one for each direction. Returns one of them, over which a node sends. */

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.engine.live;
 
 import io.embeddedcluster.internal.engine.CertificateFlaw;
 import io.embeddedcluster.internal.engine.Certificates;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.host.live.ServerCertificate;
 
 /** The certificates of the machines that the nodes of a cluster run on. Threading: any thread but an event loop. */
@@ -15,12 +15,12 @@ final class MachineCertificates implements Certificates {
     }
 
     @Override
-    public Disturbance show(String node, CertificateFlaw flaw) {
+    public InjectedFault show(String node, CertificateFlaw flaw) {
         return show(slotWithTls(node), certificate(flaw));
     }
 
     @Override
-    public Disturbance renew(String node) {
+    public InjectedFault renew(String node) {
         return show(slotWithTls(node), ServerCertificate.valid(live.authority()));
     }
 
@@ -33,9 +33,9 @@ final class MachineCertificates implements Certificates {
         return slot;
     }
 
-    private static Disturbance show(NodeSlot<?> slot, ServerCertificate certificate) {
+    private static InjectedFault show(NodeSlot<?> slot, ServerCertificate certificate) {
         slot.show(certificate);
-        return Disturbance.of(certificate::timesShown, () -> slot.withdraw(certificate));
+        return InjectedFault.of(certificate::timesShown, () -> slot.withdraw(certificate));
     }
 
     private ServerCertificate certificate(CertificateFlaw flaw) {

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.engine.live;
 
 import io.embeddedcluster.internal.engine.ClockError;
 import io.embeddedcluster.internal.engine.Clocks;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.host.MachineClock.ClockOffset;
 
 /** The clocks of the machines that the nodes of a cluster run on. Threading: any thread but an event loop. */
@@ -15,8 +15,8 @@ final class MachineClocks implements Clocks {
     }
 
     @Override
-    public Disturbance disturb(String node, ClockError error) {
+    public InjectedFault disturb(String node, ClockError error) {
         ClockOffset offset = live.slot(node).clock().addOffset(error::after);
-        return Disturbance.of(offset::readCount, offset::end);
+        return InjectedFault.of(offset::readCount, offset::end);
     }
 }

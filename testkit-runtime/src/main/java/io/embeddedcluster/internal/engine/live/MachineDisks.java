@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.engine.live;
 
 import io.embeddedcluster.internal.engine.DiskFault;
 import io.embeddedcluster.internal.engine.Disks;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.host.DiskRule;
 import io.embeddedcluster.internal.host.DiskRule.Effect;
 
@@ -16,7 +16,7 @@ final class MachineDisks implements Disks {
     }
 
     @Override
-    public Disturbance disturb(String node, String description, DiskFault fault) {
+    public InjectedFault disturb(String node, String description, DiskFault fault) {
         NodeSlot<?> slot = live.slot(node);
         Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description + fault.firing().stream()));
         Effect effect = effect(fault.kind(), slot.diskPolicy().failedSyncEndsNode());
@@ -27,7 +27,7 @@ final class MachineDisks implements Disks {
                 effect.endsRun() ? () -> trigger.fires() && end(slot, description) : trigger::fires,
                 live.faultRandom("parts: " + description + fault.firing().stream()));
         Runnable removal = slot.disk().install(rule);
-        return Disturbance.of(trigger::firedCount, () -> {
+        return InjectedFault.of(trigger::firedCount, () -> {
             removal.run();
             if (effect.endsRun()) {
                 slot.settle();

@@ -7,7 +7,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.RequestVerdict;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Edges;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.RequestFault;
@@ -29,7 +29,7 @@ final class NodeEdges implements Edges {
     }
 
     @Override
-    public Disturbance disturb(Set<String> nodes, String description, RequestFault fault) {
+    public InjectedFault disturb(Set<String> nodes, String description, RequestFault fault) {
         return install(nodes, description, fault, Edge::install, (slot, request) -> {
             record(description, request);
             if (fault.killsNode()) {
@@ -40,7 +40,7 @@ final class NodeEdges implements Edges {
 
     /** Installs the rule before all others, so that it also sees requests that other faults lose. */
     @Override
-    public Disturbance watch(
+    public InjectedFault watch(
             Set<String> nodes,
             String description,
             Predicate<EdgeRequest> chosen,
@@ -72,7 +72,7 @@ final class NodeEdges implements Edges {
                 request.subjects().stream().map(RequestSubject::name).toList());
     }
 
-    private Disturbance install(
+    private InjectedFault install(
             Set<String> nodes,
             String description,
             RequestFault fault,
@@ -89,7 +89,7 @@ final class NodeEdges implements Edges {
                 }
             }
         }
-        return Disturbance.of(trigger::firedCount, () -> removals.forEach(Runnable::run));
+        return InjectedFault.of(trigger::firedCount, () -> removals.forEach(Runnable::run));
     }
 
     /** Installs a rule before or after the other rules of an edge. */

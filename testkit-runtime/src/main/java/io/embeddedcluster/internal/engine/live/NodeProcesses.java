@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine.live;
 
 import io.embeddedcluster.internal.engine.CrashFault;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Processes;
 import io.embeddedcluster.internal.host.live.Slowdown;
 import java.util.List;
@@ -18,7 +18,7 @@ final class NodeProcesses implements Processes {
 
     /** Ends the node inside the call that writes the journal entry. */
     @Override
-    public Disturbance crash(Set<String> nodes, String description, CrashFault fault) {
+    public InjectedFault crash(Set<String> nodes, String description, CrashFault fault) {
         Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description + fault.firing().stream()));
         Runnable removal = live.journal().watchNodes(event -> {
             if (nodes.contains(event.node()) && fault.moment().test(event) && trigger.fires()) {
@@ -26,19 +26,19 @@ final class NodeProcesses implements Processes {
                 throw live.slot(event.node()).endNow(fault.losesPower(), description);
             }
         });
-        return Disturbance.of(trigger::firedCount, () -> {
+        return InjectedFault.of(trigger::firedCount, () -> {
             removal.run();
             nodes.forEach(node -> live.slot(node).settle());
         });
     }
 
     @Override
-    public Disturbance slowDown(Set<String> nodes, double factor) {
+    public InjectedFault slowDown(Set<String> nodes, double factor) {
         List<Slowdown> slow = live.slots().stream()
                 .filter(slot -> nodes.contains(slot.name().value()))
                 .map(slot -> slot.slowDown(factor))
                 .toList();
-        return Disturbance.of(
+        return InjectedFault.of(
                 () -> slow.stream().mapToLong(Slowdown::restCount).sum(), () -> slow.forEach(Slowdown::end));
     }
 }

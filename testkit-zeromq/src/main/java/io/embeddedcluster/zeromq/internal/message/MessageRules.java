@@ -1,7 +1,7 @@
 package io.embeddedcluster.zeromq.internal.message;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.engine.Disturbance;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -76,7 +76,7 @@ public final class MessageRules {
         return MessageAction.of(MessageAction.Kind.PASS);
     }
 
-    private final class Rule implements Disturbance {
+    private final class Rule implements InjectedFault {
         private final String description;
         private final MessageAction action;
         private final Predicate<LinkMessage> chosen;

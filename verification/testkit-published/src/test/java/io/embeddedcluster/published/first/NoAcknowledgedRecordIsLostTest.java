@@ -31,7 +31,7 @@ class NoAcknowledgedRecordIsLostTest {
     private static final int RECORDS = 100_000;
 
     /** How leaders go and come back. */
-    private interface Disturbance {
+    private interface InjectedFault {
 
         void takeAway(Cluster cluster, Broker leader);
 
@@ -40,7 +40,7 @@ class NoAcknowledgedRecordIsLostTest {
 
     @Test
     void throughTenKillsOfLeaders() throws Exception {
-        run(Map.of(), new Disturbance() {
+        run(Map.of(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 leader.kill();
@@ -55,7 +55,7 @@ class NoAcknowledgedRecordIsLostTest {
 
     @Test
     void throughTenOrderlyShutdownsOfLeaders() throws Exception {
-        run(Map.of(), new Disturbance() {
+        run(Map.of(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 leader.shutdown();
@@ -71,7 +71,7 @@ class NoAcknowledgedRecordIsLostTest {
     @Test
     void throughTenPausesOfLeadersLongerThanTheirSession() throws Exception {
         // A paused broker answers nothing: how soon a client turns to another is the client's own request timeout.
-        run(shortRequestTimeout(), new Disturbance() {
+        run(shortRequestTimeout(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 leader.pause();
@@ -87,7 +87,7 @@ class NoAcknowledgedRecordIsLostTest {
     @Test
     void throughTenSplitsOfLeadersFromAllButTheirClients() throws Exception {
         Map<Broker, Fault> splits = new HashMap<>();
-        run(shortRequestTimeout(), new Disturbance() {
+        run(shortRequestTimeout(), new InjectedFault() {
             @Override
             public void takeAway(Cluster cluster, Broker leader) {
                 splits.put(leader, cluster.faults().isolate(leader));
@@ -106,7 +106,7 @@ class NoAcknowledgedRecordIsLostTest {
         return Map.of(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 1_000);
     }
 
-    private static void run(Map<String, Object> producerProperties, Disturbance disturbance) throws Exception {
+    private static void run(Map<String, Object> producerProperties, InjectedFault injected) throws Exception {
         TopicSpec topic = TopicSpec.of(TOPIC, PARTITIONS, 3).withConfig("min.insync.replicas", "2");
         Map<Broker, Integer> disturbed = new HashMap<>();
         try (Cluster cluster =
@@ -123,12 +123,12 @@ class NoAcknowledgedRecordIsLostTest {
                 cluster.await()
                         .until("some of this round is acknowledged", () -> load.acknowledgedCount() > before + 100);
 
-                disturbance.takeAway(cluster, leader);
+                injected.takeAway(cluster, leader);
                 disturbed.merge(leader, 1, Integer::sum);
                 for (int partition = 0; partition < PARTITIONS; partition++) {
                     cluster.await().leaderOf(TOPIC, partition).isNot(leader);
                 }
-                disturbance.giveBack(cluster, leader);
+                injected.giveBack(cluster, leader);
                 cluster.await()
                         .topic(TOPIC)
                         .matches(

@@ -1,0 +1,166 @@
+package io.embeddedcluster.internal.fault.kafka;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.engine.kafka.GroupState;
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import io.embeddedcluster.internal.listener.AdvertisedAddresses;
+import io.embeddedcluster.internal.listener.AdvertisedConnection;
+import io.embeddedcluster.internal.listener.EnsembleAddresses;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The moments of the clients of brokers and quorum nodes, and what the servers keep for these clients. */
+final class KafkaAdapter extends SystemAdapter {
+
+    static final String GROUP = "group";
+    static final String TRANSACTION = "transactional id";
+
+    static final Set<String> ZNODE_WRITES =
+            Set.of("CREATE", "CREATE2", "CREATE_CONTAINER", "CREATE_TTL", "SET_DATA", "DELETE", "MULTI");
+    static final Set<String> ZNODE_READS = Set.of("GET_DATA", "GET_CHILDREN", "GET_CHILDREN2", "EXISTS");
+    private static final Set<String> CONFIRMING =
+            Set.of("OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "END_TXN", "SHARE_ACKNOWLEDGE", EdgeRequest.MESSAGE);
+
+    private final KafkaNodes nodes;
+    private final KafkaEngine engine;
+    private final Faults faults;
+
+    KafkaAdapter(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
+        super("bootstrap.servers", nodes::brokers);
+        this.nodes = nodes;
+        this.engine = engine;
+        this.faults = faults;
+    }
+
+    private boolean can(KafkaCapability capability) {
+        return engine.capabilities().contains(capability);
+    }
+
+    @Override
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        if (!nodes.brokers().isEmpty()) {
+            String protocol = engine.listeners().get(0).protocol();
+            if (protocol.endsWith("SSL")) {
+                throw new UnsupportedOperationException(
+                        "security: " + protocol
+                                + " (expected: PLAINTEXT or SASL_PLAINTEXT, because the testkit changes the addresses that the brokers give to an instance)");
+            }
+            properties.putAll(engine.clientSettings());
+            properties.putAll(super.properties(ports));
+        }
+        if (can(KafkaCapability.ZOOKEEPER) && !nodes.quorum().isEmpty()) {
+            properties.put("quorum.connect", addresses(nodes.quorum(), ports));
+        }
+        return properties;
+    }
+
+    @Override
+    public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        if (nodes.quorum().stream().anyMatch(server -> server.name().equals(node))) {
+            return Optional.of(new EnsembleAddresses(otherPorts(nodes.quorum(), ports)));
+        }
+        Map<Integer, Integer> byId = nodes.brokers().stream()
+                .filter(broker -> ports.containsKey(broker.name()))
+                .collect(Collectors.toMap(ClusterNode::id, broker -> Objects.requireNonNull(ports.get(broker.name()))));
+        return Optional.of(new AdvertisedConnection(new AdvertisedAddresses("127.0.0.1", byId)));
+    }
+
+    @Override
+    public RequestRole role(String api) {
+        return switch (api) {
+            case "PRODUCE" -> RequestRole.SENDS;
+            case "FETCH", "SHARE_FETCH" -> RequestRole.RECEIVES;
+            default ->
+                ZNODE_WRITES.contains(api)
+                        ? RequestRole.WRITES
+                        : CONFIRMING.contains(api)
+                                ? RequestRole.CONFIRMS
+                                : ZNODE_READS.contains(api) ? RequestRole.READS : RequestRole.NONE;
+        };
+    }
+
+    @Override
+    public List<String> clientPackages() {
+        return List.of("org.apache.kafka.clients.consumer.", "org.springframework.kafka.test.utils.KafkaTestUtils");
+    }
+
+    @Override
+    public List<FaultType> faultTypes() {
+        List<FaultType> faultTypes = new ArrayList<>();
+        if (!nodes.brokers().isEmpty()) {
+            faultTypes.addAll(new ProduceFaultTypes(nodes, engine, faults).all());
+        }
+        if (!nodes.brokers().isEmpty() && can(KafkaCapability.COORDINATOR_FAULTS)) {
+            faultTypes.addAll(new CoordinatorFaultTypes(engine).all());
+        }
+        if (can(KafkaCapability.SESSION_FAULTS)) {
+            faultTypes.addAll(
+                    new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());
+        }
+        return faultTypes;
+    }
+
+    @Override
+    public Optional<String> presence(EdgeRequest request) {
+        return request.named(TRANSACTION).stream()
+                .findFirst()
+                .map(id -> "transaction " + id)
+                .or(() -> Optional.of(request.member())
+                        .filter(id -> !id.isEmpty())
+                        .map(id -> "member " + id))
+                .or(() -> Optional.of(request.session()).filter(id -> id != 0).map(id -> "session " + id));
+    }
+
+    @Override
+    public void expire(EdgeRequest request) {
+        if (can(KafkaCapability.COORDINATOR_FAULTS)) {
+            request.named(TRANSACTION).forEach(engine.coordinatorFaults()::timeOut);
+            if (request.api().startsWith("SHARE_")) {
+                request.named(GROUP)
+                        .forEach(group -> engine.coordinatorFaults().endShareSessions(group, request.member()));
+            }
+            request.named(GROUP).forEach(group -> engine.coordinatorFaults().expel(group, request.member()::equals));
+        }
+        if (request.session() != 0 && can(KafkaCapability.SESSION_FAULTS)) {
+            SessionFaultTypes.expire(engine.ensemble(), request.session());
+        }
+    }
+
+    private List<GroupState> groups() {
+        return can(KafkaCapability.GROUPS) && !nodes.brokers().isEmpty()
+                ? engine.groups().groups()
+                : List.of();
+    }
+
+    @Override
+    public int population() {
+        return groups().stream().mapToInt(group -> group.members().size()).sum()
+                + (can(KafkaCapability.SESSIONS) ? engine.ensemble().sessions().size() : 0);
+    }
+
+    @Override
+    public boolean isCalm() {
+        return groups().stream().allMatch(group -> group.members().isEmpty() || group.isStable());
+    }
+
+    @Override
+    public Optional<Boolean> isDrained() {
+        return nodes.brokers().isEmpty()
+                ? Optional.empty()
+                : Optional.of(can(KafkaCapability.GROUPS) && nodes.haveGroupsReadAll());
+    }
+}

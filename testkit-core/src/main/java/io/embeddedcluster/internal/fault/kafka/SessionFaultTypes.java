@@ -1,0 +1,53 @@
+package io.embeddedcluster.internal.fault.kafka;
+
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.kafka.Ensemble;
+import io.embeddedcluster.internal.catalog.FaultType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The faults for the sessions of ZooKeeper clients. */
+record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
+
+    private static final Duration EXPIRY_LIMIT = Duration.ofSeconds(5);
+
+    List<FaultType> all() {
+        String expired = "the session expired";
+        List<FaultType> all = new ArrayList<>(List.of(
+                FaultType.after("expire-session-after", 3, expired, KafkaAdapter.ZNODE_WRITES::contains)
+                        .decides(new Verdict.Drop())
+                        .does(context -> expire(ensemble, context.request().session())),
+                FaultType.before(
+                                "expire-session-before",
+                                4,
+                                expired,
+                                Stream.concat(
+                                                KafkaAdapter.ZNODE_WRITES.stream(),
+                                                KafkaAdapter.ZNODE_READS.stream())
+                                        .toList()::contains)
+                        .decides(new Verdict.Drop())
+                        .does(context -> expire(ensemble, context.request().session()))));
+        if (!hasBrokers) {
+            all.add(FaultType.before(
+                            "expire-sessions",
+                            3,
+                            "the sessions with ephemeral znodes expired",
+                            FaultType.anyOf(FaultType.EFFECT))
+                    .does(context -> {
+                        ensemble.sessions().stream()
+                                .filter(session -> !session.ephemerals().isEmpty())
+                                .forEach(session -> expire(ensemble, session.id()));
+                        context.awaitTakeover();
+                    }));
+        }
+        return all;
+    }
+
+    /** Ends a session, and returns whether it is over. Another fault may just replace the leader, so this method waits for some seconds. */
+    static boolean expire(Ensemble ensemble, long session) {
+        return Polling.await("the session is over", EXPIRY_LIMIT, () -> ensemble.expire(session));
+    }
+}

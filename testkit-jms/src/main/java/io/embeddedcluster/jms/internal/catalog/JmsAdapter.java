@@ -1,0 +1,222 @@
+package io.embeddedcluster.jms.internal.catalog;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.host.live.Refusal;
+import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import io.embeddedcluster.jms.internal.bridge.QueueCounts;
+import io.embeddedcluster.jms.internal.bridge.QueueName;
+import io.embeddedcluster.jms.internal.check.MessageLedger;
+import io.embeddedcluster.jms.internal.engine.JmsEngine;
+import io.embeddedcluster.jms.internal.engine.JmsUrls;
+import io.embeddedcluster.jms.internal.wire.AdvertisedPorts;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The moments of the clients of a JMS broker, and what the broker knows about these clients. */
+final class JmsAdapter extends SystemAdapter {
+
+    /** The default of Spring's listener containers. The clients of the brokers wait less. */
+    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
+
+    private static final int MOST_FACTS = 3;
+
+    private final JmsEngine engine;
+    private final Supplier<List<ClusterNode>> brokers;
+
+    JmsAdapter(JmsEngine engine, Supplier<List<ClusterNode>> brokers) {
+        super("jms.nodes", brokers);
+        this.engine = engine;
+        this.brokers = brokers;
+    }
+
+    @Override
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        List<String> addresses = List.of(addresses(brokers.get(), ports).split(","));
+        Map<String, String> properties = new LinkedHashMap<>(super.properties(ports));
+        properties.put("jms.url", engine.plan().isArtemis() ? JmsUrls.core(addresses) : JmsUrls.openWire(addresses));
+        properties.put("jms.openwire.url", JmsUrls.openWire(addresses));
+        properties.put("jms.amqp.url", JmsUrls.amqp(addresses));
+        return properties;
+    }
+
+    @Override
+    public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        return engine.plan().replicates()
+                ? Optional.of(new AdvertisedPorts(otherPorts(brokers.get(), ports)))
+                : Optional.empty();
+    }
+
+    /** A client of Artemis waits half a minute on a connection that opens and closes at once. */
+    @Override
+    public Optional<Refusal> refusal(String node) {
+        return engine.refusal(node);
+    }
+
+    /** A commit shows no progress, because a transacted listener container also commits after each wait in vain. */
+    @Override
+    public RequestRole role(String api) {
+        return switch (api) {
+            case "SEND" -> RequestRole.SENDS;
+            case "SUBSCRIBE" -> RequestRole.SUBSCRIBES;
+            case EdgeRequest.MESSAGE -> RequestRole.DELIVERS;
+            case "ACKNOWLEDGE", "PREPARE", "COMMIT", "ROLLBACK" -> RequestRole.CONFIRMS;
+            default -> RequestRole.NONE;
+        };
+    }
+
+    /** A consumer gets many messages at once, so only its acknowledgements show that it still works. */
+    @Override
+    public boolean showsProgress(String api) {
+        return api.equals("ACKNOWLEDGE") || super.showsProgress(api);
+    }
+
+    @Override
+    public List<String> readingMethods() {
+        return List.of(
+                "org.apache.activemq.ActiveMQSession.createConsumer",
+                "org.apache.activemq.ActiveMQContext.createConsumer",
+                "org.apache.activemq.artemis.jms.client.ActiveMQSession.createConsumer",
+                "org.apache.activemq.artemis.jms.client.ActiveMQJMSContext.createConsumer",
+                "org.apache.qpid.jms.JmsSession.createConsumer",
+                "org.apache.qpid.jms.JmsContext.createConsumer",
+                "org.springframework.jms.core.JmsTemplate.receive");
+    }
+
+    @Override
+    public Duration reconnectPause() {
+        return RECONNECT_PAUSE;
+    }
+
+    @Override
+    public List<FaultType> faultTypes() {
+        return new BrokerFaultTypes(engine, brokers.get()).all();
+    }
+
+    @Override
+    public Optional<String> presence(EdgeRequest request) {
+        return Optional.of(request.peer());
+    }
+
+    @Override
+    public void expire(EdgeRequest request) {
+        engine.disconnect(request.peer());
+    }
+
+    /** The consumers must come back after a fault. */
+    @Override
+    public int population() {
+        return consumerCount(queues());
+    }
+
+    private Map<QueueName, QueueCounts> queues() {
+        return engine.queuesNow().orElse(Map.of());
+    }
+
+    private static int consumerCount(Map<QueueName, QueueCounts> queues) {
+        return queues.values().stream().mapToInt(QueueCounts::consumerCount).sum();
+    }
+
+    @Override
+    public Optional<Boolean> isDrained() {
+        Optional<Map<QueueName, QueueCounts>> empty = engine.queuesNow()
+                .filter(queues -> showAllMessages(queues.keySet())
+                        && queues.values().stream().allMatch(queue -> queue.messageCount() == 0));
+        return empty.filter(queues -> consumerCount(queues) == 0).isPresent()
+                ? Optional.empty()
+                : Optional.of(empty.isPresent());
+    }
+
+    /** No queue counts the messages in the scheduler of Classic, in temporary queues, and for subscribers of Classic that are not durable. */
+    private boolean showAllMessages(Set<QueueName> queues) {
+        return !Boolean.parseBoolean(engine.plan().config().get("schedulerSupport"))
+                && consumed()
+                        .allMatch(destination -> queues.stream()
+                                .anyMatch(queue -> queue.destination().equals(destination)));
+    }
+
+    /** {@return the queues and topics that have had a consumer} */
+    private Stream<String> consumed() {
+        return engine.history().operations().stream()
+                .filter(operation -> operation.function().matches("subscribe|deliver"))
+                .map(Operation::subject)
+                .distinct();
+    }
+
+    /** A subscription that is not durable loses its messages whatever their producers ask for. */
+    @Override
+    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+        Map<String, Boolean> areDurable = queues().entrySet().stream()
+                .collect(Collectors.toMap(
+                        queue -> queue.getKey().destination(),
+                        queue -> queue.getValue().isDurable(),
+                        Boolean::logicalAnd));
+        return losses().filter(loss -> areDurable.getOrDefault(loss.subject(), false))
+                .anyMatch(loss -> excused.stream()
+                        .noneMatch(send -> send.clientId().equals(loss.client())
+                                || send.peer().endsWith(loss.client())));
+    }
+
+    private Stream<Finding> losses() {
+        return engine.history().isRecording()
+                ? engine.history().findings().stream()
+                        .filter(finding -> finding.name().equals("lost-message"))
+                : Stream.empty();
+    }
+
+    @Override
+    public List<String> factsOfUndoneWork() {
+        Stream<String> ofConsumers = engine.queuesNow().stream()
+                .flatMap(queues -> consumed().flatMap(destination -> facts(destination, queues)));
+        return Stream.of(losses().limit(1).map(Finding::story), ofConsumers, blindProducers())
+                .flatMap(facts -> facts)
+                .limit(MOST_FACTS)
+                .toList();
+    }
+
+    /** A producer that waits for its receipts has only one send without a receipt. In a transaction, the commit brings the receipt. */
+    private Stream<String> blindProducers() {
+        return engine.history().operations().stream()
+                .filter(operation -> operation.function().matches("send|commit"))
+                .collect(Collectors.groupingBy(Operation::client, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(own -> own.size() > 1
+                        && own.stream()
+                                .allMatch(operation ->
+                                        operation.function().equals("send") && operation.outcome() == Outcome.INFO))
+                .limit(1)
+                .map(own -> "client " + own.get(0).client() + " has sent " + own.size()
+                        + " messages without any receipt, so it cannot know which of them have arrived");
+    }
+
+    /** {@return why the consumers of a queue or topic can lack messages} */
+    private static Stream<String> facts(String destination, Map<QueueName, QueueCounts> queues) {
+        List<Map.Entry<QueueName, QueueCounts>> durable = queues.entrySet().stream()
+                .filter(queue -> queue.getKey().destination().equals(destination)
+                        && queue.getValue().isDurable())
+                .toList();
+        return durable.isEmpty()
+                ? Stream.of(
+                        destination + " has no durable subscription, so a consumer's messages end with its connection")
+                : durable.stream()
+                        .filter(queue -> queue.getValue().messageCount() > 0
+                                && queue.getValue().consumerCount() == 0)
+                        .map(queue -> MessageLedger.label(queue.getKey())
+                                + " has lost its consumer, and the application has not started a new consumer");
+    }
+}

@@ -1,0 +1,182 @@
+package io.embeddedcluster.rabbitmq.internal.catalog;
+
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.rabbitmq.internal.channel.Request;
+import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import io.embeddedcluster.rabbitmq.internal.topology.Router;
+import io.embeddedcluster.rabbitmq.internal.wire.Table;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The faults for the publishers and consumers of our own nodes. A fault leaves out the queues and exchanges at which production cannot have it. If the
+ * test declares such a queue only later, the action of the fault fails.
+ */
+record QueueFaultTypes(Operator operator) {
+
+    private static final Predicate<String> PUBLISH = FaultType.anyOf("PUBLISH");
+    private static final Predicate<String> MESSAGE = FaultType.anyOf(EdgeRequest.MESSAGE);
+
+    /** The clients of the other nodes meet the absence of a node for this time. */
+    private static final Duration ABSENCE = Duration.ofMillis(300);
+
+    /** A confirm has reached its publisher after this time. */
+    private static final Duration CONFIRM = Duration.ofMillis(50);
+
+    /** Longer than applications usually wait for a confirm. */
+    private static final Duration ALARM = Duration.ofSeconds(5);
+
+    private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
+
+    List<FaultType> all() {
+        List<QueueDefinition> queues = operator.engine().reader().queues();
+        List<FaultType> all = new ArrayList<>(List.of(
+                FaultType.before(
+                                "nack",
+                                2,
+                                "{node} refused the message, which only a publisher notices that waits for its confirm",
+                                PUBLISH)
+                        .decides(new Verdict.AnswerWithError(NodeFaults.NACK))
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT),
+                loseRoute(),
+                FaultType.before(
+                                "time-out-consumer",
+                                2,
+                                "the consumer timeout ran out, so {node} closed the channel and kept the connection open",
+                                FaultType.anyOf("ACK", "NACK", "REJECT"))
+                        .does(this::timeOut),
+                FaultType.before(
+                                "lose-leader",
+                                3,
+                                "the node that led the queue was killed and started again",
+                                PUBLISH.or(MESSAGE))
+                        .onlyAt(request -> !isReply(request))
+                        .does(this::loseLeader)
+                        .with(SPARES_INPUT),
+                FaultType.after("lose-power", 2, "the node of the classic queue lost its power and started again", PUBLISH)
+                        .onlyAt(request -> !isReply(request) && mayConcern(request, queues, queue -> !queue.isQuorum()))
+                        .does(this::losePower)
+                        .with(SPARES_INPUT),
+                FaultType.before(
+                                "block-publishers",
+                                6,
+                                "a memory alarm of {node} blocked all publishers for five seconds",
+                                PUBLISH)
+                        .does(this::block)
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT)));
+        if (operator.nodes().get().size() > 1) {
+            all.add(FaultType.before(
+                            "cancel-consumer",
+                            2,
+                            "{node} cancelled the consumer, because the node of the classic queue was out of reach for a moment",
+                            MESSAGE)
+                    .onlyAt(request -> !isReply(request) && mayConcern(request, queues, Operator::canLoseConsumers))
+                    .does(this::cancel));
+        }
+        return all;
+    }
+
+    /** A direct reply has no queue. */
+    private static boolean isReply(EdgeRequest request) {
+        return request.named(Subjects.QUEUE).stream().anyMatch(name -> name.startsWith("amq.rabbitmq.reply-to"));
+    }
+
+    /** {@return false if the request can be about known queues, but no such queue has the property} */
+    private static boolean mayConcern(
+            EdgeRequest request, List<QueueDefinition> known, Predicate<QueueDefinition> property) {
+        List<String> names = request.named(Subjects.QUEUE);
+        List<QueueDefinition> possible = known.stream()
+                .filter(queue -> names.isEmpty() || names.contains(queue.name().name()))
+                .toList();
+        return possible.isEmpty() || possible.stream().anyMatch(property);
+    }
+
+    /** The default exchange cannot lose a binding. An alternate exchange is a protection against this fault, and the test would not look there. */
+    private FaultType loseRoute() {
+        List<String> guarded = operator.ask(node -> node.topology().virtualHosts().stream()
+                .flatMap(host -> host.exchanges().stream()
+                        .filter(exchange -> Router.alternateOf(host, exchange).isPresent()))
+                .map(exchange -> exchange.name().name()));
+        return FaultType.before(
+                        "lose-route",
+                        2,
+                        "the exchange had no binding for a moment, which only the publisher of a mandatory message notices",
+                        PUBLISH)
+                .onlyAt(request -> request.named(Subjects.EXCHANGE).stream().anyMatch(name -> !guarded.contains(name)))
+                .decides(new Verdict.AnswerWithError(Request.Twist.UNROUTED.name()))
+                .with(LEAVES_NO_TRACE, NEEDS_NO_RECONNECT, SPARES_INPUT);
+    }
+
+    private static String queueOf(FaultContext context) {
+        return String.join("", context.request().named(Subjects.QUEUE));
+    }
+
+    private void timeOut(FaultContext context) {
+        if (!operator.timeOut(
+                new Operator.Client(context.node().id(), context.request().peer(), queueOf(context)))) {
+            throw new IllegalStateException("the client has no unacknowledged message");
+        }
+    }
+
+    /** The client still gets the delivery that waits, but its acknowledgement comes too late. */
+    private void cancel(FaultContext context) {
+        if (!operator.cancelConsumers(context.node().id(), queueOf(context))) {
+            throw new IllegalStateException("queue " + queueOf(context)
+                    + " has no consumer to lose (expected: a classic queue that is not exclusive)");
+        }
+    }
+
+    private void block(FaultContext context) {
+        Fault alarm = operator.raiseMemoryAlarm(context.node());
+        try (alarm) {
+            context.release();
+            context.sleep(ALARM);
+        }
+    }
+
+    private void loseLeader(FaultContext context) {
+        ClusterNode leader = leader(context, queue -> true);
+        leader.kill();
+        context.release();
+        context.sleep(ABSENCE);
+        leader.start();
+    }
+
+    private void losePower(FaultContext context) {
+        ClusterNode home = leader(context, queue -> !queue.isQuorum());
+        context.release();
+        context.sleep(CONFIRM);
+        home.powerLoss();
+        context.sleep(ABSENCE);
+        home.start();
+    }
+
+    /** The first fault of a pair can still keep a node down. */
+    private ClusterNode leader(FaultContext context, Predicate<QueueDefinition> suits) {
+        context.await(ELECTION_LIMIT, operator.engine()::hasRecovered);
+        EdgeRequest request = context.request();
+        String exchange = String.join("", request.named(Subjects.EXCHANGE));
+        List<String> keys = request.named(exchange.isEmpty() ? Subjects.QUEUE : Subjects.KEY);
+        QueueDefinition queue = operator
+                .ask(node -> node.topology().virtualHosts().stream()
+                        .flatMap(host -> Router.route(host, exchange, keys, Table.EMPTY).stream()))
+                .stream()
+                .filter(suits)
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalStateException("the routing key " + keys + " leads to no queue for this fault"));
+        return operator.nodes().get().get(operator.engine().queue(queue.name()).leader() - 1);
+    }
+}

@@ -1,0 +1,143 @@
+package io.embeddedcluster.rabbitmq.internal.catalog;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The moments of the clients of RabbitMQ, and what the nodes know about these clients. */
+final class RabbitAdapter extends SystemAdapter {
+
+    /** The default of amqp-client and of Spring's listener containers. */
+    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
+
+    private final Operator operator;
+    private final RabbitEngine engine;
+    private final Clues clues;
+
+    RabbitAdapter(Operator operator) {
+        super("rabbitmq.nodes", operator.nodes());
+        this.operator = operator;
+        this.engine = operator.engine();
+        this.clues = new Clues(engine);
+    }
+
+    @Override
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        RabbitConfig config = engine.config();
+        Map<String, String> properties = new LinkedHashMap<>(super.properties(ports));
+        properties.put("rabbitmq.user", config.user());
+        properties.put("rabbitmq.password", config.password());
+        properties.put("rabbitmq.vhost", config.virtualHost());
+        properties.put(
+                "rabbitmq.uri",
+                (engine.trustedCertificate().isPresent() ? "amqps://" : "amqp://") + encoded(config.user()) + ":"
+                        + encoded(config.password()) + "@"
+                        + addresses(operator.nodes().get().subList(0, 1), ports) + "/" + encoded(config.virtualHost()));
+        return properties;
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    @Override
+    public RequestRole role(String api) {
+        return switch (api) {
+            case "PUBLISH" -> RequestRole.SENDS;
+            case "GET" -> RequestRole.RECEIVES;
+            case "CONSUME" -> RequestRole.SUBSCRIBES;
+            case EdgeRequest.MESSAGE -> RequestRole.DELIVERS;
+            case "TX_COMMIT" -> RequestRole.WRITES;
+            case "ACK", "NACK", "REJECT" -> RequestRole.CONFIRMS;
+            default -> RequestRole.NONE;
+        };
+    }
+
+    @Override
+    public List<String> readingMethods() {
+        return List.of(
+                "com.rabbitmq.client.impl.ChannelN.basicGet",
+                "com.rabbitmq.client.impl.ChannelN.basicConsume",
+                "com.rabbitmq.client.impl.recovery.AutorecoveringChannel.basicGet",
+                "com.rabbitmq.client.impl.recovery.AutorecoveringChannel.basicConsume",
+                "org.springframework.amqp.rabbit.core.RabbitTemplate.receive");
+    }
+
+    @Override
+    public boolean mayLeadTo(RequestSubject target, String queue) {
+        return target.kind().equals(Subjects.EXCHANGE) || super.mayLeadTo(target, queue);
+    }
+
+    /** A client acknowledges each delivery only once, while a message that it requeues can come for ever. */
+    @Override
+    public boolean showsProgress(String api) {
+        return api.equals("ACK") || super.showsProgress(api);
+    }
+
+    @Override
+    public Duration reconnectPause() {
+        return RECONNECT_PAUSE;
+    }
+
+    @Override
+    public List<FaultType> faultTypes() {
+        return operator.seesInside() ? new QueueFaultTypes(operator).all() : List.of();
+    }
+
+    @Override
+    public Optional<String> presence(EdgeRequest request) {
+        return Optional.of(request.peer());
+    }
+
+    @Override
+    public void expire(EdgeRequest request) {
+        operator.missHeartbeats(request.peer());
+    }
+
+    /** The consumers must come back after a fault. */
+    @Override
+    public int population() {
+        return operator.consumerCount();
+    }
+
+    @Override
+    public Optional<Boolean> isDrained() {
+        boolean areEmpty = operator.seesInside()
+                && engine.reader().queues().stream()
+                        .allMatch(queue -> clues.isTrueOf(queue, state -> state.readyCount() + state.heldCount() == 0));
+        return areEmpty && operator.consumerCount() == 0 ? Optional.empty() : Optional.of(areEmpty);
+    }
+
+    /** A queue that is not durable loses its messages whatever their publishers ask for. */
+    @Override
+    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+        List<String> durable = engine.reader().queues().stream()
+                .filter(QueueDefinition::isDurable)
+                .map(queue -> queue.name().label())
+                .toList();
+        return clues.findings("lost-message")
+                .filter(loss -> durable.contains(loss.subject()))
+                .anyMatch(loss -> excused.stream()
+                        .noneMatch(send -> send.clientId().equals(loss.client())
+                                || send.peer().endsWith(" " + loss.client())));
+    }
+
+    @Override
+    public List<String> factsOfUndoneWork() {
+        return clues.ofUndoneWork();
+    }
+}

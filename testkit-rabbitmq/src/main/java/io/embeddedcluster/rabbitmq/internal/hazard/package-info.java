@@ -1,5 +1,0 @@
-/** What production can do to the clients of RabbitMQ, for explorations. Threading: any thread but an event loop. */
-@NullMarked
-package io.embeddedcluster.rabbitmq.internal.hazard;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The faults that only Redis has, which begin at {@code ServerFaults}, and the hazards at the moments of its clients. Threading: any thread but an event loop. */
-@NullMarked
-package io.embeddedcluster.redis.internal.hazard;
-
-import org.jspecify.annotations.NullMarked;

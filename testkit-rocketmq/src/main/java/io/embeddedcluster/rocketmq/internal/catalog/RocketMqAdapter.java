@@ -1,0 +1,149 @@
+package io.embeddedcluster.rocketmq.internal.catalog;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import io.embeddedcluster.rocketmq.internal.check.MessageLedger;
+import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
+import io.embeddedcluster.rocketmq.internal.node.NameServerNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The moments of RocketMQ's clients, and what the nodes know about these clients. */
+final class RocketMqAdapter extends SystemAdapter {
+
+    private static final int MOST_FACTS = 3;
+
+    private final RocketMqEngine engine;
+    private final NodeFaults faults;
+    private final ConsumerGroups groups;
+
+    RocketMqAdapter(RocketMqEngine engine, NodeFaults faults) {
+        super(NodeFaults.NAME_SERVER_KEY, faults::nameServers);
+        this.engine = engine;
+        this.faults = faults;
+        this.groups = new ConsumerGroups(engine);
+    }
+
+    @Override
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        return Map.of(
+                NodeFaults.NAME_SERVER_KEY,
+                addresses(faults.nameServers(), ports).replace(',', ';'));
+    }
+
+    @Override
+    public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        return engine.plan().layout().nameServers().contains(new NodeName(node))
+                ? Optional.of(new RouteTranslator(otherPorts(faults.brokers(), ports)))
+                : Optional.empty();
+    }
+
+    @Override
+    public RequestRole role(String api) {
+        return switch (api) {
+            case "SEND" -> RequestRole.SENDS;
+            case "PULL" -> RequestRole.RECEIVES;
+            case "END_TRANSACTION" -> RequestRole.WRITES;
+            case "SEND_BACK", "COMMIT_OFFSET", EdgeRequest.MESSAGE -> RequestRole.CONFIRMS;
+            default -> RequestRole.NONE;
+        };
+    }
+
+    @Override
+    public List<String> clientPackages() {
+        return List.of("org.apache.rocketmq.client.", "org.apache.rocketmq.spring.core.");
+    }
+
+    @Override
+    public List<FaultType> faultTypes() {
+        return new BrokerFaultTypes(engine, faults, faults.brokers()).all();
+    }
+
+    @Override
+    public Optional<String> presence(EdgeRequest request) {
+        return Optional.of(request.member()).filter(id -> !id.isEmpty());
+    }
+
+    @Override
+    public void expire(EdgeRequest request) {
+        groups.expel(request.member());
+    }
+
+    @Override
+    public int population() {
+        return groups.members().values().stream().mapToInt(Set::size).sum();
+    }
+
+    @Override
+    public boolean isCalm() {
+        return groups.members().isEmpty() || !groups.lag();
+    }
+
+    @Override
+    public boolean hasLaggingClient() {
+        return groups.lag()
+                || engine.askNameServers(this::hasClientWithOldRoute).contains(true);
+    }
+
+    private boolean hasClientWithOldRoute(NameServerNode nameServer) {
+        return nameServer.peers().stream()
+                .flatMap(peer -> engine.clients().routeOf(peer).stream())
+                .anyMatch(route -> faults.brokers().stream()
+                        .anyMatch(broker -> nameServer.mastersOf(route.topic()).contains(new NodeName(broker.name()))
+                                && !route.masters().contains(broker.address())));
+    }
+
+    @Override
+    public Optional<Boolean> isDrained() {
+        return groups.areDrained();
+    }
+
+    @Override
+    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+        return findings(MessageLedger.LOST)
+                .anyMatch(loss -> excused.stream().noneMatch(send -> send.peer().endsWith(" " + loss.client())));
+    }
+
+    private Stream<Finding> findings(String name) {
+        return engine.history().isRecording()
+                ? engine.history().findings().stream()
+                        .filter(finding -> finding.name().equals(name))
+                : Stream.empty();
+    }
+
+    @Override
+    public List<String> factsOfUndoneWork() {
+        Stream<String> ofMessages = Stream.of(MessageLedger.LOST, MessageLedger.ABANDONED)
+                .flatMap(name -> findings(name).limit(1))
+                .map(Finding::story);
+        Stream<String> ofRequests = engine.history().operations().stream()
+                .flatMap(operation -> fact(operation).stream())
+                .distinct();
+        return Stream.concat(ofMessages, ofRequests).limit(MOST_FACTS).toList();
+    }
+
+    private static Optional<String> fact(Operation operation) {
+        if (operation.function().equals("send") && operation.detail().contains(" oneWay=true")) {
+            return Optional.of("a producer sends one-way to " + operation.subject()
+                    + ", so it cannot know which messages have arrived");
+        }
+        if (operation.function().equals("end-transaction")
+                && operation.detail().contains(" commitOrRollback=12 fromTransactionCheck=true")) {
+            return Optional.of("a producer has answered the broker's check of a transaction with a rollback");
+        }
+        return operation.function().equals("send") && operation.outcome() == Outcome.FAIL
+                ? Optional.of(operation.node() + " has refused a message for " + operation.subject())
+                : Optional.empty();
+    }
+}

@@ -1,5 +1,0 @@
-/** The moments of RocketMQ's clients, and the faults of explorations and schedules. Threading: any thread but an event loop. */
-@NullMarked
-package io.embeddedcluster.rocketmq.internal.hazard;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package io.embeddedcluster.internal.catalog;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.world.Instance;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** One occurrence of a moment, as the action of a {@link FaultType} sees it. Each wait ends at once if the test has ended. Threading: the action's thread. */
+public interface FaultContext {
+
+    /** {@return the request; for an effect, it has only the name {@link FaultType#EFFECT}} */
+    EdgeRequest request();
+
+    /** {@return the node that has got the request; an effect has no node} */
+    ClusterNode node();
+
+    /** {@return the instance of the moment, for a fault that needs an instance} */
+    Instance instance();
+
+    /** Lets the request, the response or the effect go on. */
+    void release();
+
+    /** Waits for some time. */
+    void sleep(Duration time);
+
+    /** As {@link #sleep}, but ends early if the server reports that the connection of the held response has ended. */
+    void sleepWhileConnected(Duration time);
+
+    /** Waits for a condition, but not longer than the limit. */
+    void await(Duration limit, BooleanSupplier condition);
+
+    /** Waits until the other clients have noticed the fault, and have done the work that they can do. */
+    void awaitOthers();
+
+    /** As {@link #awaitOthers}, but only until the others have begun their work. So a zombie comes back while the test still runs. */
+    void awaitTakeover();
+}

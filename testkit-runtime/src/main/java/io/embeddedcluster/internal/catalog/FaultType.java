@@ -1,0 +1,95 @@
+package io.embeddedcluster.internal.catalog;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * One thing that production can do at a moment. Without a verdict, the request, response or effect waits until the action releases it or ends.
+ *
+ * @param name as users type it
+ * @param rank an exploration tries low ranks first; 1 to 9
+ * @param story what has happened, in the past tense; {@code {node}} and {@code {instance}} stand for names
+ * @param apis the requests at which it can happen, or {@link #EFFECT}
+ * @param requests narrows {@code apis} down to single requests; any thread
+ * @param verdict must suit the side
+ * @param action runs on a thread of its own, and undoes all that it has done before it ends
+ */
+public record FaultType(
+        String name,
+        Side side,
+        int rank,
+        String story,
+        Predicate<String> apis,
+        Predicate<EdgeRequest> requests,
+        Optional<Verdict> verdict,
+        Optional<Consumer<FaultContext>> action,
+        Set<Trait> traits) {
+
+    /** Stands for the name of the request if the moment is an effect of the application. */
+    public static final String EFFECT = "EFFECT";
+
+    /** When the fault comes. */
+    public enum Side {
+        /** The server has not seen the request yet, or the effect has not happened yet. */
+        BEFORE,
+        /** The server has served the request and not answered yet, or the effect has just happened. */
+        AFTER
+    }
+
+    /** What an exploration must know about a fault. */
+    public enum Trait {
+        /** The moment must belong to an instance of an application. */
+        NEEDS_INSTANCE,
+        /** Even a correct sender can lose or double a message. So the fault spares the messages with which a test begins. */
+        SPARES_INPUT,
+        /** The client gets no error, although its write is lost. So a failure does not count if the write was the test's own call. */
+        LOSES_SILENTLY,
+        /** Servers, members and sessions stay as they are, so nothing has to recover. */
+        LEAVES_NO_TRACE,
+        /** No client that lives on loses its connection or its channel. */
+        NEEDS_NO_RECONNECT,
+        /** The first occurrence shows as much as a later one, and it comes however the client batches its messages. So it is tried first. */
+        SUITS_FIRST_CALL
+    }
+
+    /** {@return a fault before a request or an effect, which does nothing yet} */
+    public static FaultType before(String name, int rank, String story, Predicate<String> apis) {
+        return new FaultType(
+                name, Side.BEFORE, rank, story, apis, any -> true, Optional.empty(), Optional.empty(), Set.of());
+    }
+
+    /** {@return a fault after a request or an effect, which does nothing yet} */
+    public static FaultType after(String name, int rank, String story, Predicate<String> apis) {
+        return new FaultType(
+                name, Side.AFTER, rank, story, apis, any -> true, Optional.empty(), Optional.empty(), Set.of());
+    }
+
+    /** {@return a test for these names of requests} */
+    public static Predicate<String> anyOf(String... apis) {
+        return Set.of(apis)::contains;
+    }
+
+    /** {@return this fault for only some of the requests with its names} */
+    public FaultType onlyAt(Predicate<EdgeRequest> some) {
+        return new FaultType(name, side, rank, story, apis, some, verdict, action, traits);
+    }
+
+    /** {@return this fault with a verdict} */
+    public FaultType decides(Verdict decision) {
+        return new FaultType(name, side, rank, story, apis, requests, Optional.of(decision), action, traits);
+    }
+
+    /** {@return this fault with an action} */
+    public FaultType does(Consumer<FaultContext> steps) {
+        return new FaultType(name, side, rank, story, apis, requests, verdict, Optional.of(steps), traits);
+    }
+
+    /** {@return this fault with these traits} */
+    public FaultType with(Trait... all) {
+        return new FaultType(name, side, rank, story, apis, requests, verdict, action, Set.of(all));
+    }
+}

@@ -1,0 +1,21 @@
+package io.embeddedcluster.internal.catalog;
+
+/** The meaning of a request for the application. */
+public enum RequestRole {
+    /** The request is no moment, such as a heartbeat. */
+    NONE,
+    /** The request puts a message into a topic or queue. */
+    SENDS,
+    /** The request takes messages from a topic or queue. Only a response with messages is a moment. */
+    RECEIVES,
+    /** The request starts a consumer of a queue. It is no moment. */
+    SUBSCRIBES,
+    /** The server sends a message of a queue to a consumer, without a request. */
+    DELIVERS,
+    /** The request changes other data. */
+    WRITES,
+    /** The request confirms work, as a commit does, or it is a message that announces work. It does not show that the application makes progress. */
+    CONFIRMS,
+    /** The request only reads. A fault there rarely shows a bug, so an exploration tries it late. */
+    READS
+}

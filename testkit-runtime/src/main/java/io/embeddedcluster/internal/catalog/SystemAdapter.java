@@ -1,0 +1,151 @@
+package io.embeddedcluster.internal.catalog;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.host.live.Refusal;
+import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * What applications and explorations must know about one cluster. This class suits a system whose servers name no addresses, and keep nothing for a
+ * client that has gone. Other systems override some methods.
+ *
+ * <p>Threading: any thread but an event loop, unless a method says otherwise.
+ */
+public class SystemAdapter {
+
+    private final String key;
+    private final Supplier<? extends List<? extends ClusterNode>> nodes;
+
+    /** @param key under which an instance gets the addresses of the nodes */
+    public SystemAdapter(String key, Supplier<? extends List<? extends ClusterNode>> nodes) {
+        this.key = key;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Returns the settings of an instance's clients.
+     *
+     * @param ports at which the instance reaches the nodes, by their names
+     * @throws UnsupportedOperationException if an instance cannot use these servers
+     */
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        return Map.of(key, addresses(nodes.get(), ports));
+    }
+
+    /** {@return the addresses of some nodes for an instance, with commas between them} */
+    protected static String addresses(List<? extends ClusterNode> some, Map<String, Integer> ports) {
+        return some.stream().map(node -> "127.0.0.1:" + ports.get(node.name())).collect(Collectors.joining(","));
+    }
+
+    /** {@return for the port of each of some nodes, the port at which an instance reaches this node} */
+    protected static Map<String, String> otherPorts(List<? extends ClusterNode> some, Map<String, Integer> ports) {
+        return some.stream()
+                .filter(node -> ports.containsKey(node.name()))
+                .collect(Collectors.toMap(
+                        node -> node.address().substring(node.address().lastIndexOf(':') + 1),
+                        node -> String.valueOf(ports.get(node.name()))));
+    }
+
+    /** {@return what replaces the addresses in the responses of a node, for one connection; empty if they have no addresses} Threading: any thread. */
+    public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        return Optional.empty();
+    }
+
+    /** {@return the refusal of a node, if its clients must be refused in an instance too} Otherwise their connections open and close at once. */
+    public Optional<Refusal> refusal(String node) {
+        return Optional.empty();
+    }
+
+    /** {@return what a request does} Threading: any thread. */
+    public RequestRole role(String api) {
+        return RequestRole.WRITES;
+    }
+
+    /** {@return the beginnings of the names of the client classes with which a test reads or writes} Threading: any thread. */
+    public List<String> clientPackages() {
+        return List.of();
+    }
+
+    /**
+     * {@return the beginnings of the full names of the client methods with which a test reads a queue} A system names them if one client can both send and
+     * receive, so that its id says nothing. Threading: any thread.
+     */
+    public List<String> readingMethods() {
+        return List.of();
+    }
+
+    /** {@return whether a message to this subject can end up in the topic or queue with this name} Threading: any thread. */
+    public boolean mayLeadTo(RequestSubject target, String queue) {
+        return target.name().equals(queue);
+    }
+
+    /** {@return whether the answer to a request shows that an application without effects makes progress} Threading: any thread. */
+    public boolean showsProgress(String api) {
+        return role(api) != RequestRole.CONFIRMS && role(api) != RequestRole.READS;
+    }
+
+    /** {@return how long the usual clients wait before they connect again} Threading: any thread. */
+    public Duration reconnectPause() {
+        return Duration.ZERO;
+    }
+
+    /** {@return the faults that only this system has, as far as its engine can inject them} */
+    public List<FaultType> faultTypes() {
+        return List.of();
+    }
+
+    /** {@return whether the nodes are servers} Otherwise they only connect the clients, an instance can listen on a port, and the system names its own faults of connections. */
+    public boolean hasServers() {
+        return true;
+    }
+
+    /** {@return a name for what the servers keep for the sender of a request, such as its session} Threading: any thread. */
+    public Optional<String> presence(EdgeRequest request) {
+        return Optional.empty();
+    }
+
+    /** Ends one {@link #presence} at once, as the servers would do after their timeout. Does nothing if the engine cannot do this. */
+    public void expire(EdgeRequest request) {}
+
+    /** {@return how many members and sessions the servers know; after a fault, as many must come back} */
+    public int population() {
+        return 0;
+    }
+
+    /** {@return whether the clients have shared out their work} */
+    public boolean isCalm() {
+        return true;
+    }
+
+    /** {@return whether a client library has not caught up with a fault, and waits for a timer of its own} A fault lasts so long. */
+    public boolean hasLaggingClient() {
+        return false;
+    }
+
+    /** {@return whether the servers know that they will never deliver another message of the present ones; empty if they have no consumers} */
+    public Optional<Boolean> isDrained() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns whether the servers have lost a message that its sender had not asked them to keep.
+     *
+     * @param excused one request of each sender that does not count
+     */
+    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+        return false;
+    }
+
+    /** {@return what the servers know about the reasons why an application has left work undone, each as a part of a sentence} */
+    public List<String> factsOfUndoneWork() {
+        return List.of();
+    }
+}

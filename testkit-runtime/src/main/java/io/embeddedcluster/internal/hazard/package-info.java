@@ -1,5 +1,0 @@
-/** What a system says about its production: the moments of its clients, and the faults that can come at each moment. */
-@NullMarked
-package io.embeddedcluster.internal.hazard;
-
-import org.jspecify.annotations.NullMarked;

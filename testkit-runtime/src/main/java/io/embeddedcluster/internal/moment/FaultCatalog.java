@@ -1,0 +1,154 @@
+package io.embeddedcluster.internal.moment;
+
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_INSTANCE;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.catalog.FaultType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lists the faults of a world: those that every system has, and those of its systems. A fault of a system replaces a common fault of the same name. */
+final class FaultCatalog {
+
+    private static final Duration LATE = Duration.ofMillis(500);
+
+    /** Longer than the timeouts and the retries that applications usually set for one call. */
+    private static final Duration VERY_LATE = Duration.ofSeconds(5);
+
+    private static final Predicate<String> EFFECTS = FaultType.EFFECT::equals;
+    private static final Predicate<String> MESSAGES = EdgeRequest.MESSAGE::equals;
+    private static final Predicate<String> REQUESTS = EFFECTS.or(MESSAGES).negate();
+
+    private FaultCatalog() {}
+
+    /** {@return the faults at the requests to one member} */
+    static List<FaultType> ofRequests(ClusterParts member) {
+        Set<Capability> capabilities = member.engine().capabilities();
+        if (!capabilities.contains(NodeCapability.REQUEST_FAULTS)) {
+            return List.of();
+        }
+        Stream<FaultType> common = member.adapter().hasServers()
+                ? Stream.of(
+                                ofConnections(),
+                                ofInstances(REQUESTS, 3, Optional.of(new Verdict.Drop())),
+                                ofServers(member))
+                        .flatMap(some -> some)
+                : ofInstances(REQUESTS, 3, Optional.of(new Verdict.Reset()));
+        return Stream.concat(member.adapter().faultTypes().stream(), common).toList();
+    }
+
+    /** {@return the faults at an effect, in a world with these members} If instances can listen, a second instance would find its port taken. */
+    static List<FaultType> ofEffects(List<ClusterParts> members) {
+        boolean canAdd = members.stream().allMatch(member -> member.adapter().hasServers());
+        return Stream.of(
+                        ofInstances(EFFECTS, 1, Optional.empty()),
+                        Stream.of(
+                                FaultType.after("add-instance", 4, "another instance started", EFFECTS)
+                                        .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
+                                        .does(context -> {
+                                            context.release();
+                                            context.instance().application().addInstance();
+                                        }),
+                                FaultType.after(
+                                                "restart-instance",
+                                                4,
+                                                "{instance} was shut down and started again",
+                                                EFFECTS)
+                                        .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
+                                        .does(context -> {
+                                            context.release();
+                                            context.instance().shutdown();
+                                            context.instance().start();
+                                        })),
+                        members.stream().flatMap(member -> member.adapter().faultTypes().stream()))
+                .flatMap(some -> some)
+                .filter(faultType -> faultType.apis().test(FaultType.EFFECT)
+                        && (canAdd || !faultType.name().equals("add-instance")))
+                .toList();
+    }
+
+    private static Stream<FaultType> ofConnections() {
+        return Stream.of(
+                FaultType.after("lose-answer", 2, "the answer of {node} was lost with its connection", REQUESTS)
+                        .decides(new Verdict.Reset())
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT),
+                FaultType.after("close-after", 4, "{node} closed the connection without an answer", REQUESTS)
+                        .decides(new Verdict.Close("a fault"))
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT),
+                FaultType.before("lose-request", 4, "{node} reset the connection", REQUESTS)
+                        .decides(new Verdict.Reset())
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT),
+                FaultType.before("lose-message", 2, "{node} reset the connection", MESSAGES)
+                        .decides(new Verdict.Reset())
+                        .with(LEAVES_NO_TRACE),
+                FaultType.before("late-message", 5, "{node} stood still for half a second", MESSAGES)
+                        .does(context -> context.sleep(LATE))
+                        .with(LEAVES_NO_TRACE),
+                FaultType.after("late-answer", 7, "{node} answered half a second late", REQUESTS)
+                        .does(context -> context.sleep(LATE))
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT),
+                FaultType.after("very-late-answer", 6, "{node} did not answer within five seconds", REQUESTS)
+                        .does(context -> context.sleepWhileConnected(VERY_LATE))
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT));
+    }
+
+    /** @param ofKill for a request, which must not go on when its instance is dead */
+    private static Stream<FaultType> ofInstances(Predicate<String> apis, int rank, Optional<Verdict> ofKill) {
+        String killed = "{instance} was killed";
+        String paused = "{instance} stood still until the servers had given it up, and then went on";
+        Stream<FaultType> kills = Stream.of(
+                        FaultType.before("kill-instance-before", rank, killed, apis),
+                        FaultType.after("kill-instance-after", rank, killed, apis))
+                .map(faultType -> ofKill.map(faultType::decides)
+                        .orElse(faultType)
+                        .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
+                        .does(context -> {
+                            context.instance().kill();
+                            context.release();
+                            context.instance().start();
+                        }));
+        Stream<FaultType> pauses = Stream.of(
+                        FaultType.before("pause-instance-before", rank + 1, paused, apis),
+                        FaultType.after("pause-instance-after", rank + 4, paused, apis))
+                .map(faultType -> faultType.with(NEEDS_INSTANCE).does(context -> {
+                    context.instance().pause();
+                    context.awaitTakeover();
+                    context.instance().resume();
+                }));
+        return Stream.concat(kills, pauses);
+    }
+
+    private static Stream<FaultType> ofServers(ClusterParts member) {
+        FaultType outage = FaultType.before("outage", 5, "no node was reachable for five seconds", REQUESTS)
+                .decides(new Verdict.Drop())
+                .with(SPARES_INPUT)
+                .does(context -> {
+                    Fault refusal = member.faults().outage();
+                    try (refusal) {
+                        context.sleep(VERY_LATE);
+                    }
+                });
+        FaultType restart = FaultType.after("restart-server", 5, "{node} was killed and started again", REQUESTS)
+                .decides(new Verdict.Drop())
+                .with(SPARES_INPUT)
+                .does(context -> {
+                    context.node().kill();
+                    context.node().start();
+                });
+        return member.engine().capabilities().containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART))
+                ? Stream.of(outage, restart)
+                : Stream.of(outage);
+    }
+}

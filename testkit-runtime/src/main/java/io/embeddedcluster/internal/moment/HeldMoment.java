@@ -1,0 +1,173 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.HeldRequests;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.world.Instance;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+
+/** Holds one occurrence of a moment while the action of a fault runs, and lets the action wait for the application. Threading: any thread. */
+final class HeldMoment implements FaultContext {
+
+    /** An application that makes no progress for this time has done its present work. */
+    static final Duration QUIET = Duration.ofMillis(300);
+
+    static final Duration QUIET_LIMIT = Duration.ofSeconds(2);
+
+    /** The clients of a server learn of most faults with their next heartbeat, which comes after three seconds. */
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(8);
+
+    /** Two timers of half a minute can follow one another. */
+    private static final Duration LAG_LIMIT = Duration.ofSeconds(70);
+
+    /** After so many steps of the others, the work of a zombie is stale. */
+    private static final int TAKEOVER_STEPS = 2;
+
+    private final Moments moments;
+    private final Occurrence occurrence;
+    private final String fault;
+    private final CompletableFuture<?> endOfTest;
+    private final long progressBefore;
+    private final CompletableFuture<Boolean> disconnect = new CompletableFuture<>();
+    private final HeldRequests held = new HeldRequests(() -> disconnect.complete(true));
+    private final CountDownLatch released = new CountDownLatch(1);
+
+    HeldMoment(Moments moments, Occurrence occurrence, String fault, CompletableFuture<?> endOfTest) {
+        this.moments = moments;
+        this.occurrence = occurrence;
+        this.fault = fault;
+        this.endOfTest = endOfTest;
+        this.progressBefore = moments.progressCount();
+    }
+
+    /** {@return the verdict that lets a request or a response wait for {@link #release}} */
+    Verdict hold() {
+        return new Verdict.Hold(held);
+    }
+
+    /** Lets the thread of an effect wait for {@link #release}. */
+    void awaitRelease(Duration limit) {
+        boolean unusedIsReleased = UninterruptibleWait.on(released, limit);
+    }
+
+    /** {@return how many members and sessions the servers know} */
+    int population() {
+        return moments.members().stream()
+                .mapToInt(member -> member.adapter().population())
+                .sum();
+    }
+
+    /** Waits for some seconds until the servers have recovered, and this many members and sessions are back. */
+    void awaitRecovery(int population) {
+        await(RECOVERY_LIMIT, new AllOf(this::haveServersRecovered, () -> population() >= population, this::isCalm));
+    }
+
+    private boolean haveServersRecovered() {
+        return moments.members().stream().allMatch(member -> member.target().hasRecovered());
+    }
+
+    /** Waits until the timers of the client libraries have let them catch up with the fault. */
+    void awaitLaggingClients() {
+        if (hasLaggingClient()) {
+            release();
+            await(LAG_LIMIT, () -> !hasLaggingClient());
+        }
+    }
+
+    private boolean hasLaggingClient() {
+        return moments.members().stream().anyMatch(member -> member.adapter().hasLaggingClient());
+    }
+
+    private boolean isCalm() {
+        return moments.members().stream().allMatch(member -> member.adapter().isCalm());
+    }
+
+    @Override
+    public EdgeRequest request() {
+        return occurrence.request();
+    }
+
+    @Override
+    public ClusterNode node() {
+        return occurrence.member().cluster().nodes().stream()
+                .filter(node -> node.name().equals(occurrence.node()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Override
+    public Instance instance() {
+        return occurrence.instance().orElseThrow();
+    }
+
+    @Override
+    public void release() {
+        held.release();
+        released.countDown();
+    }
+
+    @Override
+    public void sleep(Duration time) {
+        Polling.awaitAny(fault, time, endOfTest);
+    }
+
+    @Override
+    public void sleepWhileConnected(Duration time) {
+        Polling.awaitAny(fault, time, endOfTest, disconnect);
+    }
+
+    @Override
+    public void await(Duration limit, BooleanSupplier condition) {
+        Polling.await(fault, limit, () -> endOfTest.isDone() || condition.getAsBoolean());
+    }
+
+    @Override
+    public void awaitOthers() {
+        awaitQuiet(() -> false);
+    }
+
+    @Override
+    public void awaitTakeover() {
+        awaitQuiet(() -> moments.progressCount() >= progressBefore + TAKEOVER_STEPS);
+    }
+
+    private void awaitQuiet(BooleanSupplier isEnough) {
+        await(RECOVERY_LIMIT, this::isCalm);
+        long calmNanos = System.nanoTime();
+        Polling.awaitCountdown(fault, QUIET.plus(QUIET_LIMIT), () -> {
+            Duration quiet =
+                    Collections.min(List.of(moments.sinceProgress(), Duration.ofNanos(System.nanoTime() - calmNanos)));
+            return endOfTest.isDone() || isEnough.getAsBoolean() ? Duration.ZERO : QUIET.minus(quiet);
+        });
+    }
+
+    /** Each condition costs questions to an event loop. So the others are asked only when the condition that was false last has become true. */
+    private static final class AllOf implements BooleanSupplier {
+        private final List<BooleanSupplier> conditions;
+        private Optional<BooleanSupplier> unmet = Optional.empty();
+
+        AllOf(BooleanSupplier... conditions) {
+            this.conditions = List.of(conditions);
+        }
+
+        @Override
+        public boolean getAsBoolean() {
+            if (unmet.isEmpty() || unmet.get().getAsBoolean()) {
+                unmet = conditions.stream()
+                        .filter(condition -> !condition.getAsBoolean())
+                        .findFirst();
+            }
+            return unmet.isEmpty();
+        }
+    }
+}

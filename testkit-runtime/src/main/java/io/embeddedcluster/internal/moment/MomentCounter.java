@@ -1,0 +1,257 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Counts the moments of one run without faults. Threading: any thread. */
+public final class MomentCounter implements Moments.Listener, AutoCloseable {
+
+    /** With more answers and effects, a run is so slow that an exploration could try only a few cases. */
+    public static final int MOST_STEPS = 100_000;
+
+    /** Further names are left out. Their occurrences still count for the names without a subject. */
+    private static final int MOST_NAMES = 2_000;
+
+    /** A look at the stacks of all threads takes about a millisecond. */
+    private static final int MOST_LOOKS = 10;
+
+    private static final class Tally {
+        private final Occurrence first;
+        private final Map<FaultType.Side, Integer> counts = new EnumMap<>(FaultType.Side.class);
+
+        Tally(Occurrence first) {
+            this.first = first;
+        }
+    }
+
+    private final Moments moments;
+    private final Map<String, Tally> bySubject = new LinkedHashMap<>();
+    private final Map<String, Tally> ofAnyClient = new LinkedHashMap<>();
+    private final Map<String, Tally> wide = new LinkedHashMap<>();
+    private final Map<String, Tally> widest = new LinkedHashMap<>();
+    private final Set<String> sentFirst = new HashSet<>();
+    private final Set<String> received = new LinkedHashSet<>();
+    private final Set<String> receivers = new HashSet<>();
+
+    /** The queues that the test itself reads, in a system whose clients cannot be told apart. */
+    private final Set<String> readByTest = new HashSet<>();
+
+    private final TestStack test = new TestStack();
+    private final Set<String> lists = new LinkedHashSet<>();
+    private Runnable removal = () -> {};
+    private long stepCount;
+    private int lookCount;
+    private boolean hasTestReceived;
+
+    private MomentCounter(Moments moments) {
+        this.moments = moments;
+    }
+
+    /** Begins to count. */
+    public static MomentCounter begin(Moments moments) {
+        MomentCounter counter = new MomentCounter(moments);
+        counter.removal = moments.listen(counter);
+        return counter;
+    }
+
+    @Override
+    public synchronized Optional<Verdict> at(Occurrence occurrence) {
+        stepCount += occurrence.side() == FaultType.Side.AFTER ? 1 : 0;
+        if (stepCount > MOST_STEPS) {
+            return Optional.empty();
+        }
+        countEachSubject(bySubject, occurrence::name, occurrence);
+        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence);
+        count(wide, occurrence.wideName(), occurrence);
+        count(widest, occurrence.widestName(), occurrence);
+        if (occurrence.isEffect()) {
+            note(lists, occurrence);
+        } else if (occurrence.role() == RequestRole.RECEIVES) {
+            note(received, occurrence);
+            noteReceiver(occurrence);
+            noteReader(occurrence);
+        } else if (occurrence.role() == RequestRole.DELIVERS) {
+            note(received, occurrence);
+        } else if (occurrence.role() == RequestRole.SENDS && received.isEmpty()) {
+            note(sentFirst, occurrence);
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public synchronized void subscribes(Occurrence request) {
+        noteReader(request);
+    }
+
+    /** The reader waits for the answer at present, so its stack shows whether it is the test. */
+    private void noteReader(Occurrence occurrence) {
+        List<String> methods = occurrence.member().adapter().readingMethods();
+        if (!methods.isEmpty()
+                && occurrence.instance().isEmpty()
+                && !isReadByTest(occurrence)
+                && lookCount++ < MOST_LOOKS
+                && test.callsFromItsClass(methods)) {
+            note(readByTest, occurrence);
+        }
+    }
+
+    private boolean isReadByTest(Occurrence occurrence) {
+        return occurrence.subjects().stream().anyMatch(subject -> readByTest.contains(subject.name()));
+    }
+
+    /** If the test reads all queues and has effects, its own class is the application. */
+    private boolean isReadingOfTest(Occurrence occurrence) {
+        return occurrence.role() != RequestRole.SENDS
+                && !occurrence.isEffect()
+                && occurrence.instance().isEmpty()
+                && isReadByTest(occurrence)
+                && (lists.isEmpty() || !readByTest.containsAll(received));
+    }
+
+    private void noteReceiver(Occurrence occurrence) {
+        if (receivers.size() < 2) {
+            receivers.add(occurrence.request().clientId());
+        }
+        if (!hasTestReceived
+                && mayOnlyTheTestReceive()
+                && occurrence.instance().isEmpty()
+                && !occurrence.member().adapter().clientPackages().isEmpty()
+                && lookCount++ < MOST_LOOKS) {
+            hasTestReceived =
+                    test.callsFromItsClass(occurrence.member().adapter().clientPackages());
+        }
+    }
+
+    /** {@return whether the only consumer belongs to the test, so that the application is the sender} */
+    private boolean doesOnlyTheTestReceive() {
+        return hasTestReceived && mayOnlyTheTestReceive();
+    }
+
+    /** Consumers without an id cannot be told apart. */
+    private boolean mayOnlyTheTestReceive() {
+        return receivers.size() == 1 && !receivers.contains("") && lists.isEmpty();
+    }
+
+    private static void note(Set<String> names, Occurrence occurrence) {
+        occurrence.subjects().stream()
+                .limit(Math.max(0, MOST_NAMES - names.size()))
+                .forEach(subject -> names.add(subject.name()));
+    }
+
+    private static void countEachSubject(
+            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence) {
+        occurrence.subjects().stream().map(naming).distinct().forEach(name -> count(tallies, name, occurrence));
+    }
+
+    private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence) {
+        if (tallies.size() < MOST_NAMES || tallies.containsKey(name)) {
+            tallies.computeIfAbsent(name, first -> new Tally(occurrence))
+                    .counts
+                    .merge(occurrence.side(), 1, Integer::sum);
+        }
+    }
+
+    /** Stops counting. */
+    @Override
+    public void close() {
+        removal.run();
+    }
+
+    /** {@return whether the test itself seems to send the message: a client receives such messages, but no client had received a message before} */
+    private boolean isInput(Occurrence occurrence) {
+        return occurrence.instance().isEmpty()
+                && !doesOnlyTheTestReceive()
+                && occurrence.role() == RequestRole.SENDS
+                && occurrence.subjects().stream()
+                        .anyMatch(subject -> sentFirst.contains(subject.name())
+                                && received.stream()
+                                        .filter(queue -> !lists.isEmpty() || !readByTest.contains(queue))
+                                        .anyMatch(queue ->
+                                                occurrence.member().adapter().mayLeadTo(subject, queue)));
+    }
+
+    /** {@return what the counter has counted} The clusters must still run, because they know their faults. */
+    public MomentCounts counts() {
+        List<FaultType> ofEffects = FaultCatalog.ofEffects(moments.members());
+        Map<ClusterParts, List<FaultType>> ofRequests =
+                moments.members().stream().collect(Collectors.toMap(member -> member, FaultCatalog::ofRequests));
+        return counts(first -> first.suitable(
+                        first.isEffect() ? ofEffects : ofRequests.getOrDefault(first.member(), List.of()))
+                .map(MomentCounts.Option::of)
+                .toList());
+    }
+
+    private synchronized MomentCounts counts(Function<Occurrence, List<MomentCounts.Option>> options) {
+        boolean hasInstances =
+                wide.values().stream().anyMatch(tally -> tally.first.instance().isPresent());
+        Set<String> verifiers = hasInstances ? Set.of() : verifiers();
+        Predicate<Occurrence> isOfApplication =
+                first -> (first.instance().isPresent() == hasInstances || mayReachInstance(first))
+                        && !verifiers.contains(first.request().clientId());
+        Function<Map<String, Tally>, Map<String, MomentCounts.Count>> copy = tallies -> {
+            Map<String, MomentCounts.Count> counts = new LinkedHashMap<>();
+            tallies.forEach((name, tally) -> counts.put(
+                    name, count(name, tally, options.apply(tally.first), isOfApplication.test(tally.first))));
+            return counts;
+        };
+        return new MomentCounts(
+                copy.apply(bySubject),
+                copy.apply(ofAnyClient),
+                copy.apply(wide),
+                copy.apply(widest),
+                stepCount,
+                List.copyOf(received),
+                List.copyOf(lists));
+    }
+
+    private MomentCounts.Count count(
+            String name, Tally tally, List<MomentCounts.Option> options, boolean isOfApplication) {
+        Occurrence first = tally.first;
+        return new MomentCounts.Count(
+                new MomentCounts.Moment(name, first.role(), new EnumMap<>(tally.counts), options, isInput(first)),
+                first.wideName(),
+                first.widestName(),
+                first.subjects().stream().map(first::nameForAnyClient).toList(),
+                isOfApplication,
+                isReadingOfTest(first));
+    }
+
+    /** Without servers, the other end of a client can be an instance that listens. */
+    private static boolean mayReachInstance(Occurrence occurrence) {
+        return !occurrence.isEffect() && !occurrence.member().adapter().hasServers();
+    }
+
+    /** {@return the ids of the clients with which the test seems to read the output of the application: they receive only what is no input} */
+    private Set<String> verifiers() {
+        if (doesOnlyTheTestReceive()) {
+            return receivers;
+        }
+        Map<Boolean, Set<String>> byInput = bySubject.values().stream()
+                .map(tally -> tally.first)
+                .filter(first -> first.role() == RequestRole.RECEIVES
+                        && !first.request().clientId().isEmpty())
+                .collect(Collectors.partitioningBy(
+                        first -> first.subjects().stream().anyMatch(subject -> sentFirst.contains(subject.name())),
+                        Collectors.mapping(first -> first.request().clientId(), Collectors.toSet())));
+        Set<String> ofInput = byInput.getOrDefault(true, Set.of());
+        return ofInput.isEmpty()
+                ? Set.of()
+                : byInput.getOrDefault(false, Set.of()).stream()
+                        .filter(client -> !ofInput.contains(client))
+                        .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,120 @@
+package io.embeddedcluster.zeromq.internal.catalog;
+
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LOSES_SILENTLY;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_FIRST_CALL;
+
+import io.embeddedcluster.fault.ClusterFaults;
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.zeromq.internal.wire.LinkNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The faults of a link. TCP never drops or doubles a message in a connection that goes on, so no fault does. */
+record SocketFaultTypes(ClusterFaults faults) {
+
+    static final String SLOW_HANDSHAKE = "slow-handshake";
+    static final String STALL_READER = "stall-reader";
+    static final String SILENCE = "silence";
+    static final String RESET_CONNECTOR = "reset-connecting-end";
+    static final String RESET_BINDER = "reset-binding-end";
+
+    /** By default, these sockets drop a message that they cannot send at once. Other sockets wait. */
+    static final Set<String> DROPPING_TYPES = Set.of("PUB", "XPUB", "ROUTER");
+
+    /** TCP needs this time if it loses two packets in a row at the start of a connection. */
+    private static final Duration SLOW = Duration.ofSeconds(3);
+
+    /** After this time, an end that sends gets a reset. An end that only waits never learns that its connection has gone. */
+    private static final Duration SILENT = Duration.ofSeconds(1);
+
+    private static final Duration OUTAGE = Duration.ofSeconds(5);
+
+    private static final Predicate<String> HANDSHAKE = FaultType.anyOf(LinkNode.HANDSHAKE);
+    private static final Predicate<String> SEND = FaultType.anyOf(LinkNode.SEND);
+    private static final Predicate<String> MESSAGE = FaultType.anyOf(EdgeRequest.MESSAGE);
+    private static final Predicate<String> ANY_MESSAGE = SEND.or(MESSAGE);
+
+    private static Predicate<EdgeRequest> isFrom(Set<String> types) {
+        return message -> message.named("sender").stream().anyMatch(types::contains);
+    }
+
+    List<FaultType> all() {
+        String reset = "{node} reset the connection";
+        String stalled = "the receiver read nothing for three seconds";
+        return List.of(
+                slow(FaultType.before(SLOW_HANDSHAKE, 1, "new connections needed three seconds to open", HANDSHAKE))
+                        .does(this::keepNewConnectionsWaiting),
+                slow(FaultType.before(STALL_READER, 2, stalled, ANY_MESSAGE)).onlyAt(isFrom(DROPPING_TYPES)),
+                slow(FaultType.before(STALL_READER, 6, stalled, ANY_MESSAGE)),
+                lost(FaultType.before("lose-request", 2, reset, SEND)),
+                lost(FaultType.after("lose-answer", 2, reset, SEND)).onlyAt(isFrom(Set.of("REQ", "DEALER"))),
+                lost(FaultType.before("lose-message", 2, reset, MESSAGE)),
+                lasting(
+                        FaultType.before(
+                                SILENCE,
+                                3,
+                                "the open connections of {node} fell silent, and new connections worked",
+                                ANY_MESSAGE),
+                        SILENT,
+                        node -> faults.clients().to(node).silence()),
+                lasting(
+                        FaultType.before(
+                                RESET_CONNECTOR,
+                                3,
+                                "{node} reset its connections, but the socket that binds did not notice it",
+                                ANY_MESSAGE),
+                        SILENT,
+                        node -> faults.clients().to(node).resetSender()),
+                lasting(
+                        FaultType.before(
+                                RESET_BINDER,
+                                5,
+                                "{node} reset its connections, but only the socket that binds noticed it",
+                                ANY_MESSAGE),
+                        SILENT,
+                        node -> faults.clients().from(node).resetSender()),
+                lasting(
+                        FaultType.before(
+                                "outage",
+                                5,
+                                "{node} reset its connections, and refused new connections for five seconds",
+                                ANY_MESSAGE),
+                        OUTAGE,
+                        node -> faults.outage()));
+    }
+
+    /** A socket with a short limit for its handshake tries again, and must not get through earlier. */
+    private void keepNewConnectionsWaiting(FaultContext context) {
+        Fault refusal = faults.clients().refusedBy(context.node());
+        try (refusal) {
+            context.sleep(SLOW);
+        }
+    }
+
+    private static FaultType slow(FaultType faultType) {
+        return faultType.does(context -> context.sleep(SLOW)).with(LEAVES_NO_TRACE, SUITS_FIRST_CALL);
+    }
+
+    private static FaultType lost(FaultType faultType) {
+        return faultType.decides(new Verdict.Reset()).with(LEAVES_NO_TRACE, LOSES_SILENTLY);
+    }
+
+    private static FaultType lasting(FaultType faultType, Duration time, Function<ClusterNode, Fault> injection) {
+        return faultType.with(LOSES_SILENTLY).does(context -> {
+            Fault fault = injection.apply(context.node());
+            try (fault) {
+                context.release();
+                context.sleep(time);
+            }
+        });
+    }
+}
