@@ -4,8 +4,8 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
-import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import io.embeddedcluster.rabbitmq.internal.catalog.NodeFaults;
+import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 
 /** Injects faults into one kind of request. Immutable. Threading: any thread but an event loop. */
 public final class RabbitRequestFaults extends ForwardingRequestFaults<RabbitRequestFaults> {

@@ -4,8 +4,8 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.catalog.ServerFaults;
+import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import java.time.Duration;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rocketmq.junit.EmbeddedRocketMq;
 import java.time.Duration;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;

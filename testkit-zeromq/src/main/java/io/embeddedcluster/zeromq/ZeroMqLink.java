@@ -8,9 +8,9 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.zeromq.internal.catalog.SocketFaults;
 import io.embeddedcluster.zeromq.internal.engine.LinkPlan;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
-import io.embeddedcluster.zeromq.internal.catalog.SocketFaults;
 import java.util.List;
 
 /**

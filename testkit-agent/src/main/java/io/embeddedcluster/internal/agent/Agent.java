@@ -38,6 +38,14 @@ public final class Agent {
         Waiter.forget(Thread.currentThread());
     }
 
+    /** Lets a thread execute a task as soon as its present or next park or sleep has ended. An idle task takes the order back. */
+    public static void afterNextWait(Thread thread, Runnable task) {
+        Waiter waiter = Waiter.of(thread);
+        if (waiter != null) {
+            waiter.afterWait = task;
+        }
+    }
+
     /** {@return what has kept the clock from jumping since the last call, or an empty text} */
     public static String takeObstacle() {
         return TIMEKEEPER.takeObstacle();

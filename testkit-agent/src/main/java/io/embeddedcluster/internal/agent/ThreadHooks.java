@@ -52,7 +52,8 @@ public final class ThreadHooks {
 
     /** Replaces {@link Thread#sleep(long, int)}. Only an interrupt can end the JVM's own sleep, so the thread waits on a monitor instead. */
     public static void sleep(long millis, int nanos) throws InterruptedException {
-        if (millis <= 0 || nanos < 0 || nanos > MOST_NANOS || Waiter.ofPlatformThread() == null) {
+        Waiter waiter = Waiter.ofPlatformThread();
+        if (millis <= 0 || nanos < 0 || nanos > MOST_NANOS || waiter == null) {
             Thread.sleep(millis, nanos);
             return;
         }
@@ -70,6 +71,7 @@ public final class ThreadHooks {
         } catch (InterruptedException withoutMessage) {
             throw new InterruptedException("sleep interrupted");
         }
+        waiter.runTaskAfterWait();
     }
 
     /** Replaces {@link Object#wait()}. */
@@ -131,6 +133,7 @@ public final class ThreadHooks {
         if (waiter != null) {
             waiter.end();
             waiter.hasPermit = false;
+            waiter.runTaskAfterWait();
         }
     }
 

@@ -26,6 +26,8 @@ final class Waiter {
     /** The timeout of the next selection. */
     long selectNanos;
 
+    volatile @Nullable Runnable afterWait;
+
     private volatile @Nullable Wait wait;
     private volatile @Nullable Thread observer;
     private volatile long lastWaitNumber;
@@ -101,6 +103,15 @@ final class Waiter {
 
     synchronized void end() {
         wait = null;
+    }
+
+    /** The task can wait itself, so it is taken first. */
+    void runTaskAfterWait() {
+        Runnable task = afterWait;
+        if (task != null) {
+            afterWait = null;
+            task.run();
+        }
     }
 
     /** The lock keeps the wake-up away from a later wait. */

@@ -42,7 +42,7 @@ public final class ApplicationEngine extends LiveEngine {
     private final Callers callers = new Callers();
     private final List<InstanceControl> instances = new CopyOnWriteArrayList<>();
     private final List<Thread> background = new CopyOnWriteArrayList<>();
-    private final List<IllegalStateException> unreportedDeaths = new CopyOnWriteArrayList<>();
+    private final List<InstanceFailure> unreportedDeaths = new CopyOnWriteArrayList<>();
 
     /**
      * Begins without instances.
@@ -116,18 +116,21 @@ public final class ApplicationEngine extends LiveEngine {
     }
 
     void died(String instance, String what, Throwable problem) {
-        unreportedDeaths.add(new InstanceFailure(instance + " has failed: its " + what + " of " + problem, problem));
+        String reason = problem instanceof InstanceProcess.EndedException
+                ? problem.getMessage()
+                : "its " + what + " of " + problem;
+        unreportedDeaths.add(new InstanceFailure(instance + " has failed: " + reason, problem));
         journal().record(instance, DIED, what + ": " + problem);
     }
 
-    /** {@return whether a thread has died, and no check has reported this yet} */
-    public boolean hasFailed() {
-        return !unreportedDeaths.isEmpty();
+    /** {@return whether a process has ended with an error, and no check has reported this yet} */
+    public boolean hasLostProcess() {
+        return unreportedDeaths.stream().anyMatch(InstanceFailure::isEndOfProcess);
     }
 
     /** {@return the deaths of threads since the last call} The caller must report them. */
-    public List<IllegalStateException> takeDeaths() {
-        List<IllegalStateException> deaths = List.copyOf(unreportedDeaths);
+    public List<InstanceFailure> takeDeaths() {
+        List<InstanceFailure> deaths = List.copyOf(unreportedDeaths);
         unreportedDeaths.removeAll(deaths);
         return deaths;
     }

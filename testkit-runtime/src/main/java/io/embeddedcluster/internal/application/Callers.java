@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
 import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +44,9 @@ final class Callers implements AutoCloseable {
                         @Override
                         public RequestVerdict onRequest(EdgeRequest request) {
                             behind(node, request.peer())
-                                    .ifPresent(incarnation -> adapter
-                                            .presence(request)
-                                            .ifPresent(name -> note(name, new Presence(incarnation, adapter, request))));
+                                    .ifPresent(incarnation -> adapter.presence(request)
+                                            .ifPresent(
+                                                    name -> note(name, new Presence(incarnation, adapter, request))));
                             return RequestVerdict.PASS;
                         }
                     }));

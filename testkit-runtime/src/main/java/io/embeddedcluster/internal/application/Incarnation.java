@@ -40,7 +40,11 @@ final class Incarnation {
     private final CompletableFuture<Boolean> death = new CompletableFuture<>();
     private @Nullable CompletableFuture<?> closed;
 
-    Incarnation(String instance, List<Route> routes, BiConsumer<Thread, Throwable> whenDied, Function<Incarnation, Instance> handleOf) {
+    Incarnation(
+            String instance,
+            List<Route> routes,
+            BiConsumer<Thread, Throwable> whenDied,
+            Function<Incarnation, Instance> handleOf) {
         this.routes = routes;
         this.gate = new Gate(instance);
         this.threads = new InstanceThreads(instance, whenDied);

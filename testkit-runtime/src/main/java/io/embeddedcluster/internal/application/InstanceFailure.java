@@ -10,4 +10,18 @@ public final class InstanceFailure extends IllegalStateException {
     InstanceFailure(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
+
+    /** {@return the first line of the message, as one part of a sentence} */
+    public String story() {
+        return String.valueOf(getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replace(" has failed: its thread ", "'s thread ");
+    }
+
+    /** {@return whether the whole instance is dead, because it is a process that has ended} */
+    public boolean isEndOfProcess() {
+        return getCause() instanceof InstanceProcess.EndedException;
+    }
 }

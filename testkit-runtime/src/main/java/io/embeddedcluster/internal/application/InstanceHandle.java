@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.application;
 
-import io.embeddedcluster.internal.fault.NodeHandle;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.fault.NodeHandle;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Instance;
 import java.util.Optional;

@@ -19,6 +19,15 @@ public final class InstanceProcess implements AutoCloseable {
     private final Process process;
     private final LinePort effects;
 
+    /** The process has ended by itself with an error. */
+    static final class EndedException extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        EndedException(int status) {
+            super("the process has ended with status " + status);
+        }
+    }
+
     /** Starts the process. Call this constructor on a thread of the instance, so that an end with an error counts as the death of a thread. */
     public InstanceProcess(ProcessBuilder command, Instance instance, Function<String, Effects<String>> lists)
             throws IOException {
@@ -69,7 +78,7 @@ public final class InstanceProcess implements AutoCloseable {
         }
         int status = process.onExit().join().exitValue();
         if (status != 0) {
-            throw new IllegalStateException("the process has ended with status " + status);
+            throw new EndedException(status);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,11 +68,19 @@ final class InstanceThreads extends ThreadGroup {
     @Override
     public void uncaughtException(Thread thread, Throwable problem) {
         Optional.ofNullable(whenDied)
-                .filter(report -> !(problem instanceof Gate.InstanceKilledError) && !hasSuccessor(thread))
+                .filter(report -> !(problem instanceof Gate.InstanceKilledError)
+                        && !isTaskOfPool(problem)
+                        && !hasSuccessor(thread))
                 .ifPresent(report -> report.accept(thread, problem));
     }
 
-    /** Thread pools and Kafka Streams start a new thread before they let a thread die. The names of both threads differ only in a number. */
+    /** A pool of the JDK replaces each thread that a task has ended, whatever the names of its threads are. */
+    private static boolean isTaskOfPool(Throwable problem) {
+        return Stream.of(problem.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(ThreadPoolExecutor.class.getName()));
+    }
+
+    /** Other pools and Kafka Streams start a new thread before they let a thread die. The names of both threads differ only in a number. */
     private boolean hasSuccessor(Thread dying) {
         String kind = dying.getName().replaceAll("\\d+$", "");
         return !kind.equals("Thread-")

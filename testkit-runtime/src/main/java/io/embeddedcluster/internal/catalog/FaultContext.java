@@ -21,6 +21,9 @@ public interface FaultContext {
     /** Lets the request, the response or the effect go on. */
     void release();
 
+    /** Says that the fault has nothing to act on, such as a group without members. The case has then not passed. */
+    void hasNoTarget();
+
     /** Waits for some time. */
     void sleep(Duration time);
 

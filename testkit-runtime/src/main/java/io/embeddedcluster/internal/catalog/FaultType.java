@@ -53,7 +53,9 @@ public record FaultType(
         /** No client that lives on loses its connection or its channel. */
         NEEDS_NO_RECONNECT,
         /** The first occurrence shows as much as a later one, and it comes however the client batches its messages. So it is tried first. */
-        SUITS_FIRST_CALL
+        SUITS_FIRST_CALL,
+        /** No plan has this fault. It replaces a longer fault that has used up the wait of a test. */
+        ONLY_IN_DOUBT
     }
 
     /** {@return a fault before a request or an effect, which does nothing yet} */

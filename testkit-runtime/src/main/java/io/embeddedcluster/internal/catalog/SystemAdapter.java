@@ -74,6 +74,11 @@ public class SystemAdapter {
         return List.of();
     }
 
+    /** {@return the beginnings of the names of all classes that pass the error of a fault on to their caller} Threading: any thread. */
+    public List<String> libraryPackages() {
+        return clientPackages();
+    }
+
     /**
      * {@return the beginnings of the full names of the client methods with which a test reads a queue} A system names them if one client can both send and
      * receive, so that its id says nothing. Threading: any thread.
@@ -128,6 +133,11 @@ public class SystemAdapter {
     /** {@return whether a client library has not caught up with a fault, and waits for a timer of its own} A fault lasts so long. */
     public boolean hasLaggingClient() {
         return false;
+    }
+
+    /** {@return the counts of each topic and queue of the application, under a name such as {@code topic orders}; empty if only the requests are known} */
+    public Map<String, MessageCounts> messageCounts() {
+        return Map.of();
     }
 
     /** {@return whether the servers know that they will never deliver another message of the present ones; empty if they have no consumers} */

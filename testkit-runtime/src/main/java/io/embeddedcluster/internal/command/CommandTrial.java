@@ -8,7 +8,6 @@ import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,13 +16,12 @@ import java.util.stream.Stream;
 /** One execution of a test in any language. It gets the addresses of the clusters in its environment. Threading: the thread of the run. */
 final class CommandTrial implements Trial {
 
-    /** A timeout after so much silence is the timeout of the test's own wait, and not the error of a fault. */
-    private static final Duration STALL = Duration.ofSeconds(8);
-
     private final LaunchedWorld launched;
     private final List<String> addresses;
     private final List<String> command;
     private volatile Optional<CheckFailedError> failedCheck = Optional.empty();
+
+    private int lastStatus;
 
     CommandTrial(LaunchedWorld launched, List<String> links, List<String> command) {
         this.launched = launched;
@@ -42,10 +40,10 @@ final class CommandTrial implements Trial {
         try {
             int status = run(ProcessBuilder.Redirect.to(file.toFile()));
             if (status != 0) {
-                boolean hasStalled = world().moments().sinceProgress().compareTo(STALL) >= 0;
+                lastStatus = status;
                 throw failedCheck.isPresent()
                         ? failedCheck.get()
-                        : CommandOutput.read(file).failure(status, hasStalled);
+                        : CommandOutput.read(file).failure(status);
             }
         } finally {
             // Windows refuses to delete the file while a killed child still has it.
@@ -81,8 +79,13 @@ final class CommandTrial implements Trial {
 
     @Override
     public String symptom(Throwable failure) {
-        return Trial.anomalyOf(failure)
-                .orElseGet(() -> String.valueOf(failure.getMessage()).replaceAll("\\d+", "#"));
+        return Trial.anomalyOf(failure).orElse("status " + lastStatus);
+    }
+
+    /** The testkit ends all processes that a command leaves behind. */
+    @Override
+    public boolean mayLeaveClients() {
+        return false;
     }
 
     @Override

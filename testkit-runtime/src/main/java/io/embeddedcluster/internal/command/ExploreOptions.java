@@ -3,9 +3,11 @@ package io.embeddedcluster.internal.command;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.AcceptedFinds;
 import io.embeddedcluster.internal.explore.EarlierResults;
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.PlanException;
 import io.embeddedcluster.internal.explore.ResultFiles;
 import io.embeddedcluster.internal.moment.ArmedFault;
@@ -63,6 +65,21 @@ public final class ExploreOptions {
     private List<String> except = new ArrayList<>();
 
     @Option(
+            names = "--fail",
+            paramLabel = "<results>",
+            scope = ScopeType.INHERIT,
+            description =
+                    "What gives the status 1: some of violation, deadline, note and unknown, or none; violation,deadline by default.")
+    private @Nullable String fail;
+
+    @Option(
+            names = "--accepted",
+            paramLabel = "<file>",
+            scope = ScopeType.INHERIT,
+            description = "File with accepted finds; " + AcceptedFinds.NAME + " by default, if it exists.")
+    private @Nullable Path accepted;
+
+    @Option(
             names = "--parallel",
             paramLabel = "<n>",
             scope = ScopeType.INHERIT,
@@ -104,7 +121,7 @@ public final class ExploreOptions {
         return aims.isEmpty() ? explore(systems, exploration, program.getOut()) : repeat(systems, aims);
     }
 
-    private ExplorationSpec exploration() {
+    private ExplorationSpec exploration() throws IOException {
         if (command.isEmpty()) {
             throw new IllegalArgumentException(
                     "there is no test (expected: its command at the end, as in: explore -- npm test)");
@@ -119,12 +136,25 @@ public final class ExploreOptions {
                                 switch (key) {
                                     case ExplorationSpec.SECONDS -> seconds;
                                     case ExplorationSpec.SHARD -> shard;
+                                    case ExplorationSpec.FAIL -> fail;
                                     default -> null;
                                 })
                         .or(() -> JvmSettings.value(key)),
                 ofWorld.seed,
                 except,
-                Objects.requireNonNullElse(parallelism, ofWorld.links.isEmpty() ? ExplorationSpec.CALIBRATED : 1));
+                Objects.requireNonNullElse(parallelism, ofWorld.links.isEmpty() ? ExplorationSpec.CALIBRATED : 1),
+                acceptedFinds());
+    }
+
+    private AcceptedFinds acceptedFinds() throws IOException {
+        Path file = Objects.requireNonNullElse(accepted, Path.of(AcceptedFinds.NAME));
+        if (Files.isRegularFile(file)) {
+            return AcceptedFinds.read(file.toString(), Files.newInputStream(file));
+        }
+        if (accepted != null) {
+            throw new IllegalArgumentException("--accepted: " + file + " (expected: a file)");
+        }
+        return new AcceptedFinds(file.toString(), List.of());
     }
 
     private int explore(List<LaunchedSystem> systems, ExplorationSpec exploration, PrintWriter out) {
@@ -136,15 +166,18 @@ public final class ExploreOptions {
                 .resolve(FileName.ofCommand(exploration.test()) + ending)
                 .toAbsolutePath();
         try {
-            new Exploration(
+            Optional<Explored> explored = new Exploration(
                             exploration,
                             runs,
                             Optional.empty(),
                             EarlierResults.read(files, exploration.shard()),
                             out::println)
-                    .run()
-                    .ifPresent(result -> result.write(files).lines().forEach(out::println));
-            return runs.hasFailed() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+                    .run();
+            explored.ifPresent(result -> result.write(files).lines().forEach(out::println));
+            Optional<String> complaint =
+                    explored.flatMap(result -> result.summary().complaint(exploration.failures()));
+            complaint.ifPresent(text -> text.lines().forEach(out::println));
+            return runs.hasFailed() || complaint.isPresent() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
         } catch (PlanException refusal) {
             out.println(refusal.getMessage());
             return CommandLine.ExitCode.SOFTWARE;
@@ -153,7 +186,8 @@ public final class ExploreOptions {
         }
     }
 
-    private int repeat(List<LaunchedSystem> systems, List<ArmedFault.Aim> aims) throws IOException, InterruptedException {
+    private int repeat(List<LaunchedSystem> systems, List<ArmedFault.Aim> aims)
+            throws IOException, InterruptedException {
         try (LaunchedWorld launched = LaunchedWorld.start(systems, ofWorld.seed, true)) {
             CommandTrial trial = new CommandTrial(launched, ofWorld.links, command);
             World world = trial.world();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.command;
 
+import io.embeddedcluster.internal.explore.Failures;
 import io.embeddedcluster.internal.explore.Merger;
 import io.embeddedcluster.internal.explore.Summary;
 import io.embeddedcluster.internal.explore.SummaryFile;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -25,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "merge",
         description =
-                "Joins the results of explorations, and prints one summary for each test. Exits with 1 if a test has shown a bug, or if a shard is missing.")
+                "Joins the results of explorations, and prints one summary for each test. Exits with 1 if a test has shown a bug, if no case of a test could be judged, or if a shard is missing.")
 public final class MergeCommand implements Callable<Integer> {
 
     @Parameters(
@@ -34,11 +36,15 @@ public final class MergeCommand implements Callable<Integer> {
             description = "Files that end in " + SummaryFile.ENDING + ", or folders with such files.")
     private List<Path> paths = new ArrayList<>();
 
+    @Option(names = "--fail", paramLabel = "<results>", description = "What gives the status 1, as for explore.")
+    private @Nullable String fail;
+
     @Spec
     private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
+        Failures failures = fail == null ? Failures.DEFAULT : Failures.parse(fail);
         Set<Path> files = new TreeSet<>();
         for (Path path : paths) {
             files.addAll(filesAt(path));
@@ -50,8 +56,14 @@ public final class MergeCommand implements Callable<Integer> {
         List<Summary> merged = Merger.merge(parts);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         merged.forEach(summary -> summary.text().lines().forEach(out::println));
+        List<String> complaints = merged.stream()
+                .flatMap(summary -> summary.complaint(failures).stream())
+                .toList();
+        complaints.stream().flatMap(String::lines).forEach(out::println);
         out.flush();
-        return merged.stream().anyMatch(Summary::hasFinds) ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+        return !complaints.isEmpty() || merged.stream().anyMatch(summary -> summary.hasFinds(failures))
+                ? CommandLine.ExitCode.SOFTWARE
+                : CommandLine.ExitCode.OK;
     }
 
     private static List<Path> filesAt(Path path) throws IOException {

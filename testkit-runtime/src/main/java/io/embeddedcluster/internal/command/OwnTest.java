@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
-import io.embeddedcluster.internal.explore.Shard;
 import io.embeddedcluster.internal.explore.Trial;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.World;
@@ -26,7 +25,7 @@ public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps)
      */
     public boolean explore(Duration limit, long seed, PrintWriter out) {
         ProgramRuns runs = new ProgramRuns(List.of(system), launched -> new Execution(launched.world(), steps), out);
-        Exploration.summarize(new ExplorationSpec(name, limit, seed, List.of(), Shard.WHOLE, 1, true), runs)
+        Exploration.summarize(ExplorationSpec.ofOwnTest(name, limit, seed, List.of(), true), runs)
                 .filter(summary -> !runs.hasFailed())
                 .ifPresent(summary -> summary.text().lines().forEach(out::println));
         out.flush();

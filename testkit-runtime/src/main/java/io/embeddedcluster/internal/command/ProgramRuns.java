@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.command;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.Dismissal;
 import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.Result;
 import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.explore.Runner;
 import io.embeddedcluster.internal.explore.Trial;
@@ -64,7 +63,7 @@ final class ProgramRuns implements Runner {
     private String outcome(Run run, Trial trial) {
         try {
             run.execute(trial);
-            return run.outcome().result() == Result.PASSED ? "passed" : "not reached";
+            return run.outcome().wordsOfPassedRun();
         } catch (Dismissal dismissal) {
             return String.valueOf(dismissal.getMessage());
         } catch (Throwable failure) {

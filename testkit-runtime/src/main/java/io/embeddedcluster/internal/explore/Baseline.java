@@ -3,7 +3,9 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import java.io.Serializable;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a run without faults has shown.
@@ -11,6 +13,23 @@ import java.util.Map;
  * @param longestGap without progress
  * @param time of the test method, on the clock of its JVM
  * @param sources for each list of effects, a topic or queue whose messages have all had their effects there
+ * @param atEnd the work until the test method has ended
+ * @param population the members and sessions at this time
+ * @param atRest the work until the application has come to rest
+ * @param background the steps, topics and queues that an idle application still adds to, as a heartbeat does; only known with skipped time
+ * @param unusedLinks the links through which no request has passed
  */
-record Baseline(MomentCounts counts, Duration longestGap, Duration time, Map<String, String> sources, long seed)
+record Baseline(
+        MomentCounts counts,
+        Duration longestGap,
+        Duration time,
+        Map<String, String> sources,
+        Work atEnd,
+        int population,
+        Work atRest,
+        Set<String> background,
+        Traces traces,
+        boolean hasInstances,
+        List<String> unusedLinks,
+        long seed)
         implements Serializable {}

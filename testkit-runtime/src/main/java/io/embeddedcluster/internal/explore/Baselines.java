@@ -5,7 +5,9 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The two runs without faults from which an exploration plans. */
 record Baselines(Baseline first, Baseline second) implements Serializable {
@@ -14,21 +16,45 @@ record Baselines(Baseline first, Baseline second) implements Serializable {
         return first.counts().sharedWith(second.counts());
     }
 
-    /** {@return how often the servers have answered at a moment, if both runs have the same number} */
-    OptionalInt answerCount(String moment) {
-        int count = first.counts().answerCount(moment);
-        return count > 0 && count == second.counts().answerCount(moment) ? OptionalInt.of(count) : OptionalInt.empty();
+    /** A slow start of one run must not count. */
+    Duration usualGap() {
+        return Collections.min(List.of(first.longestGap(), second.longestGap()));
     }
 
-    Duration longestGap() {
-        return Collections.max(List.of(first.longestGap(), second.longestGap()));
+    /** {@return the number, if both runs have the same number} */
+    OptionalLong agreed(ToLongFunction<Baseline> number) {
+        long ofFirst = number.applyAsLong(first);
+        return ofFirst == number.applyAsLong(second) ? OptionalLong.of(ofFirst) : OptionalLong.empty();
+    }
+
+    long most(ToLongFunction<Baseline> number) {
+        return Math.max(number.applyAsLong(first), number.applyAsLong(second));
+    }
+
+    long least(ToLongFunction<Baseline> number) {
+        return Math.min(number.applyAsLong(first), number.applyAsLong(second));
+    }
+
+    Stream<Baseline> both() {
+        return Stream.of(first, second);
+    }
+
+    boolean isBackground(String name) {
+        return both().anyMatch(run -> run.background().contains(name));
+    }
+
+    /** {@return the kinds of faults that the test gives no chance, each with its reason} */
+    List<String> untriedKinds() {
+        return Stream.concat(
+                        Stream.of("kills and pauses of the application, because the test has no world.application")
+                                .filter(any -> !second.hasInstances()),
+                        second.unusedLinks().stream()
+                                .filter(first.unusedLinks()::contains)
+                                .map(link -> "the link " + link + ", because no client has used it"))
+                .toList();
     }
 
     Duration longestTime() {
         return Collections.max(List.of(first.time(), second.time()));
-    }
-
-    boolean hasConsumers() {
-        return !first.counts().sources().isEmpty() || !second.counts().sources().isEmpty();
     }
 }

@@ -22,7 +22,7 @@ final class Calibration {
     /** Why the way is not the fastest way; empty if it is. */
     private String reason = "";
 
-    private Optional<Outcome> inOwnJvm = Optional.empty();
+    private boolean hasRunInOwnJvm;
 
     /**
      * The result.
@@ -55,8 +55,8 @@ final class Calibration {
             return fastest;
         }
         Outcome first = runs.execute(own, QuietRun.first());
-        inOwnJvm = Optional.of(first);
-        if (!hasPassed(first)) {
+        hasRunInOwnJvm = true;
+        if (!first.hasPassed()) {
             return Optional.empty();
         }
         return workers.filter(Workers::maySkipTime)
@@ -70,11 +70,10 @@ final class Calibration {
         Optional<String> againstOverlap = Optional.empty();
         if (workers.count() > 1) {
             List<Outcome> pair = runs.executeTogether(runner, List.of(QuietRun.probe(""), QuietRun.probe("")));
-            Optional<Outcome> first =
-                    pair.stream().filter(Calibration::hasPassed).findFirst();
+            Optional<Outcome> first = pair.stream().filter(Outcome::hasPassed).findFirst();
             againstOverlap = failureOf(pair).or(() -> sharedServer(workers));
             Optional<Outcome> second = first.map(passed -> runs.execute(runner, QuietRun.probe(title)))
-                    .filter(Calibration::hasPassed);
+                    .filter(Outcome::hasPassed);
             if (second.isPresent()) {
                 Way way = againstOverlap.isPresent() ? alone : new Way(alone.place(), runner, workers.count());
                 return Optional.of(calibrated(way, first.orElseThrow(), second.get(), againstOverlap));
@@ -82,8 +81,8 @@ final class Calibration {
             workers.discard();
         }
         Outcome first = runs.execute(runner, QuietRun.probe(""));
-        Outcome second = hasPassed(first) ? runs.execute(runner, QuietRun.probe(title)) : first;
-        if (hasPassed(second)) {
+        Outcome second = first.hasPassed() ? runs.execute(runner, QuietRun.probe(title)) : first;
+        if (second.hasPassed()) {
             Optional<String> against = againstOverlap.or(() ->
                     Optional.of("the test fails after it has run side by side").filter(any -> workers.count() > 1));
             return Optional.of(calibrated(alone, first, second, against));
@@ -95,7 +94,7 @@ final class Calibration {
 
     private static Optional<String> failureOf(List<Outcome> pair) {
         return pair.stream()
-                .filter(outcome -> !hasPassed(outcome))
+                .filter(outcome -> !outcome.hasPassed())
                 .findFirst()
                 .map(failed -> "two runs fail side by side" + inBrackets(failed));
     }
@@ -120,7 +119,7 @@ final class Calibration {
         }
         Outcome second = runs.execute(own, QuietRun.second(title));
         Way way = new Way(Way.Place.OWN_JVM, own, Math.max(1, spec.parallelism()));
-        return hasPassed(second) ? Optional.of(calibrated(way, first, second, againstOverlap)) : Optional.empty();
+        return second.hasPassed() ? Optional.of(calibrated(way, first, second, againstOverlap)) : Optional.empty();
     }
 
     private Calibrated calibrated(Way way, Outcome first, Outcome second, Optional<String> againstOverlap) {
@@ -132,15 +131,11 @@ final class Calibration {
                 first,
                 second,
                 reasons.isEmpty() ? Optional.empty() : Optional.of(remark(way, reasons)),
-                inOwnJvm.isPresent());
+                hasRunInOwnJvm);
     }
 
-    static String remark(Way way, String reason) {
+    private static String remark(Way way, String reason) {
         return "The cases run " + way.words() + ", because " + reason + ".";
-    }
-
-    static boolean hasPassed(Outcome outcome) {
-        return outcome.baseline().isPresent();
     }
 
     static String inBrackets(Outcome failed) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.host.RandomStreams;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,6 +27,9 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
 
     /** The most promising cases come first with each seed. */
     private static final int FIXED_CASES = 8;
+
+    private static final Set<Result> SUSPICIOUS =
+            Set.of(Result.VIOLATION, Result.DEADLINE, Result.NOT_REPEATED, Result.NOT_IN_REAL_TIME);
 
     /** Reads the file of the last exploration, if there is one. */
     public static EarlierResults read(ResultFiles files, Shard shard) {
@@ -44,13 +49,14 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
     }
 
     /** {@return the row of a case in the present exploration, which remembers when the case was tried last} */
-    Summary.Row row(Case planned, Outcome outcome) {
+    Summary.Row row(Case planned, CaseResult ended) {
         return new Summary.Row(
                 planned.name(),
                 planned.aims(),
-                outcome.result(),
-                outcome.text(),
-                outcome.result() == Result.NOT_TRIED ? triedAgo(planned) : 0);
+                ended.result(),
+                ended.failure(),
+                ended.notes(),
+                ended.result() == Result.NOT_TRIED ? triedAgo(planned) : 0);
     }
 
     /** {@return how many explorations before the present one the case was tried last; 0 if it was never tried} */
@@ -63,7 +69,7 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
     }
 
     /**
-     * Returns the earlier finds, then the cases that were never tried, and then the others, the oldest result first. Among equals, the seed varies the
+     * Returns the earlier finds and unconfirmed failures, then the cases that were never tried, and then the others, the oldest result first. Among equals, the seed varies the
      * order of the plan: each case can come early, and a promising case does so more often.
      */
     List<Case> order(List<Case> plan, long seed) {
@@ -73,14 +79,14 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
             places.put(plan.get(index), index < FIXED_CASES ? index - FIXED_CASES : index * random.nextDouble());
         }
         return plan.stream()
-                .sorted(Comparator.comparing((Case planned) -> !wasFound(planned))
+                .sorted(Comparator.comparing((Case planned) -> !wasSuspicious(planned))
                         .thenComparingInt(planned -> triedAgo(planned) == 0 ? Integer.MIN_VALUE : -triedAgo(planned))
                         .thenComparingDouble(planned -> places.getOrDefault(planned, 0.0)))
                 .toList();
     }
 
-    private boolean wasFound(Case planned) {
+    private boolean wasSuspicious(Case planned) {
         Summary.Row row = rows.get(planned.name());
-        return row != null && row.result() == Result.FOUND;
+        return row != null && SUSPICIOUS.contains(row.result());
     }
 }

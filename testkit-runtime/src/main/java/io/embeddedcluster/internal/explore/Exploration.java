@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import java.time.Duration;
@@ -58,7 +59,10 @@ public record Exploration(
                     + MomentCounter.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
         }
         List<MomentCounts.Moment> moments = baselines.moments();
-        List<Case> plan = ofShard(Plan.of(moments, spec.except()));
+        List<Case> all = Plan.of(moments, spec.except());
+        List<Case> plan = ofShard(all).stream()
+                .filter(planned -> spec.exceptAnywhere().stream().noneMatch(name -> Plan.isNamed(planned, name)))
+                .toList();
         List<Case> spared = ofShard(Plan.spared(moments));
         progress.accept("Exploring " + spec.test() + ": " + plan.size() + " cases, "
                 + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
@@ -67,21 +71,34 @@ public record Exploration(
         search.run(earlier.order(plan, runs.seed()));
 
         List<Summary.Row> rows = Stream.concat(
-                        plan.stream().map(planned -> earlier.row(planned, search.outcome(planned))),
-                        spared.stream().map(planned -> earlier.row(planned, Outcome.of(Result.SPARED, ""))))
+                        plan.stream().map(planned -> earlier.row(planned, search.result(planned))),
+                        spared.stream().map(planned -> earlier.row(planned, CaseResult.of(Result.SPARED, ""))))
                 .toList();
         List<String> remarks = Stream.of(
                         calibrated.remark().stream(),
                         workers.stream().flatMap(given -> given.remark().stream()),
                         search.remarks().stream(),
+                        spec.exceptAnywhere().stream()
+                                .filter(name -> all.stream().noneMatch(planned -> Plan.isNamed(planned, name)))
+                                .map(name -> "No fault or moment of this test has \"" + name + "\" in its name, so "
+                                        + ExplorationSpec.EXCEPT + " leaves out nothing for it."),
                         earlier.damage().stream())
                 .flatMap(some -> some)
                 .toList();
         Duration time = Duration.ofNanos(System.nanoTime() - beginNanos);
         return new Explored(
-                new Summary(spec.test(), spec.shard(), runs.count(), time, rows, "", remarks),
+                new Summary(
+                        spec.test(),
+                        spec.shard(),
+                        runs.count(),
+                        time,
+                        rows,
+                        "",
+                        remarks,
+                        baselines.untriedKinds(),
+                        false),
                 calibrated.second().page(),
-                search.findsOfWorkers(),
+                search.failuresOfWorkers(),
                 Optional.of(baselines.second().time()).filter(any -> !calibrated.hasRunInOwnJvm()));
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The settings of one exploration.
@@ -12,6 +13,7 @@ import java.util.function.Function;
  * @param limit after this time, no further case begins
  * @param seed 0 for a random seed
  * @param except parts of the names of faults and moments to leave out
+ * @param exceptAnywhere the same for all tests of a build, so one test need not have these faults and moments
  * @param parallelism how many cases can run at the same time outside of workers, or {@link #CALIBRATED}
  * @param endsAtFirstFind for the demo and the corpus
  */
@@ -20,15 +22,24 @@ public record ExplorationSpec(
         Duration limit,
         long seed,
         List<String> except,
+        List<String> exceptAnywhere,
         Shard shard,
         int parallelism,
-        boolean endsAtFirstFind) {
+        boolean endsAtFirstFind,
+        Failures failures,
+        AcceptedFinds accepted) {
 
     /** The setting for the limit, in seconds. */
     public static final String SECONDS = "embeddedcluster.explore.seconds";
 
     /** The setting for the part of an exploration that this JVM runs, as in {@code 2/8}. */
     public static final String SHARD = "embeddedcluster.explore.shard";
+
+    /** The setting for {@link #exceptAnywhere}, with commas between them. */
+    public static final String EXCEPT = "embeddedcluster.explore.except";
+
+    /** The setting for the {@link Failures}. */
+    public static final String FAIL = "embeddedcluster.explore.fail";
 
     /** The key with which the testkit's own tests ask for {@link #endsAtFirstFind}. It is no setting of users. */
     public static final String FIRST_FIND = "io.embeddedcluster.internal.explore.first";
@@ -39,22 +50,55 @@ public record ExplorationSpec(
     /** The limit if the user gives no limit. */
     private static final String DEFAULT_SECONDS = "60";
 
+    /** {@return the settings of an exploration that a program of the testkit makes of its own test} */
+    public static ExplorationSpec ofOwnTest(
+            String test, Duration limit, long seed, List<String> except, boolean endsAtFirstFind) {
+        return new ExplorationSpec(
+                test,
+                limit,
+                seed,
+                except,
+                List.of(),
+                Shard.WHOLE,
+                1,
+                endsAtFirstFind,
+                Failures.DEFAULT,
+                AcceptedFinds.NONE);
+    }
+
     /**
-     * Reads the limit and the shard from the user's settings.
+     * Reads the user's settings.
      *
      * @param settings returns the value of a key, such as {@link #SECONDS}
      * @throws IllegalArgumentException if a setting is wrong
      */
     public static ExplorationSpec of(
-            String test, Function<String, Optional<String>> settings, long seed, List<String> except, int parallelism) {
+            String test,
+            Function<String, Optional<String>> settings,
+            long seed,
+            List<String> except,
+            int parallelism,
+            AcceptedFinds accepted) {
         return new ExplorationSpec(
                 test,
                 limit(settings.apply(SECONDS).orElse(DEFAULT_SECONDS)),
                 seed,
                 except,
+                settings.apply(EXCEPT).map(ExplorationSpec::names).orElse(List.of()),
                 settings.apply(SHARD).map(Shard::parse).orElse(Shard.WHOLE),
                 parallelism,
-                settings.apply(FIRST_FIND).isPresent());
+                settings.apply(FIRST_FIND).isPresent(),
+                settings.apply(FAIL).map(Failures::parse).orElse(Failures.DEFAULT),
+                accepted);
+    }
+
+    private static List<String> names(String list) {
+        List<String> names = Stream.of(list.split(",", -1)).map(String::strip).toList();
+        if (names.contains("")) {
+            throw new IllegalArgumentException("except: \"" + list
+                    + "\" (expected: parts of the names of faults or moments, with commas between them)");
+        }
+        return names;
     }
 
     private static Duration limit(String seconds) {

@@ -19,21 +19,25 @@ public final class Explored {
 
     private final Summary summary;
     private final byte[] page;
-    private final Map<String, AssertionError> findsOfWorkers;
+    private final Map<String, AssertionError> failuresOfWorkers;
     private final Optional<Duration> timeInWorker;
 
     Explored(
-            Summary summary, byte[] page, Map<String, AssertionError> findsOfWorkers, Optional<Duration> timeInWorker) {
+            Summary summary,
+            byte[] page,
+            Map<String, AssertionError> failuresOfWorkers,
+            Optional<Duration> timeInWorker) {
         this.summary = summary;
         this.page = page;
-        this.findsOfWorkers = findsOfWorkers;
+        this.failuresOfWorkers = failuresOfWorkers;
         this.timeInWorker = timeInWorker;
     }
 
     /** {@return the result for a test that could not be explored} */
     public static Explored notAtAll(ExplorationSpec spec, String obstacle) {
         return new Explored(
-                new Summary(spec.test(), spec.shard(), 0, Duration.ZERO, List.of(), obstacle, List.of()),
+                new Summary(
+                        spec.test(), spec.shard(), 0, Duration.ZERO, List.of(), obstacle, List.of(), List.of(), false),
                 new byte[0],
                 Map.of(),
                 Optional.empty());
@@ -49,14 +53,32 @@ public final class Explored {
         return page.toByteArray();
     }
 
+    /** {@return the same result for a test that has not asked for its exploration} */
+    public Explored bySwitch() {
+        return new Explored(
+                new Summary(
+                        summary.test(),
+                        summary.shard(),
+                        summary.runCount(),
+                        summary.time(),
+                        summary.rows(),
+                        summary.obstacle(),
+                        summary.remarks(),
+                        summary.untriedKinds(),
+                        true),
+                page,
+                failuresOfWorkers,
+                timeInWorker);
+    }
+
     /** {@return what the exploration has tried} */
     public Summary summary() {
         return summary;
     }
 
-    /** {@return by the name of the case, the failures that the caller must report, because their runs are too long to be shown in real time} */
-    public Map<String, AssertionError> findsOfWorkers() {
-        return findsOfWorkers;
+    /** {@return by the name of the case, the failures that the caller must report: finds whose runs are too long for real time, and defects of nodes} */
+    public Map<String, AssertionError> failuresOfWorkers() {
+        return failuresOfWorkers;
     }
 
     /** {@return how long the test needs without faults, if only workers have run it so} */

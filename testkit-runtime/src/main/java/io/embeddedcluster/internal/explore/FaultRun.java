@@ -4,52 +4,75 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceFailure;
-import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.explore.judge.Experiment;
+import io.embeddedcluster.internal.explore.judge.Failure;
+import io.embeddedcluster.internal.explore.judge.Failure.Source;
+import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Observation;
+import io.embeddedcluster.internal.explore.judge.Observation.Faults;
 import io.embeddedcluster.internal.moment.ArmedFault;
-import io.embeddedcluster.internal.moment.Outlook;
-import io.embeddedcluster.internal.moment.Trail;
+import io.embeddedcluster.internal.moment.Senders;
+import io.embeddedcluster.internal.moment.StepLog;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A run with the faults of one case. If it fails, it ends with a {@link Dismissal}, unless it shows a find to the user. */
+/** A run with the faults of one case. It observes, and does not judge. If it fails, it ends with a {@link Dismissal}, unless it shows a find. */
 final class FaultRun extends Run {
-
     private static final long serialVersionUID = 1L;
 
-    /** A find whose run needs more time than this is not shown in real time. */
-    static final Duration LONGEST_SHOWN = Duration.ofMinutes(1);
+    /** The testkit interrupts a test that has no deadline of its own after this time, and twice the time of a run without faults. */
+    private static final Duration LONGEST_TEST = Duration.ofMinutes(5);
 
-    /** What a failure of the run means. */
-    enum Purpose {
-        /** A failure only raises a suspicion. */
-        SEARCH,
-        /** A failure with skipped time confirms the suspicion. It fails the test only if the run is too long for real time. */
-        CONFIRM,
-        /** A failure in real time confirms the suspicion, and fails the test. */
-        SHOW
-    }
+    private static final Duration LONGEST_WATCH = Duration.ofMinutes(2);
 
-    private record Judged(Result result, Throwable failure) {}
+    /** A watch lasts at most so long in real time, and twice as long as the clients wait before they connect again. */
+    private static final Duration REAL_WATCH = Duration.ofSeconds(2);
 
     private final Case planned;
-    private final Purpose purpose;
     private final Baselines baselines;
-    private final Patience patience;
-    private final Discovery discovery;
+    private final @Nullable Experiment experiment;
+    private final @Nullable Showing showing;
 
-    /** @param discovery of the suspicion that this run is to confirm */
-    FaultRun(Case planned, Purpose purpose, Baselines baselines, Discovery discovery) {
-        super(planned.name() + (purpose == Purpose.SEARCH ? "" : ", again"));
+    private FaultRun(
+            Case planned,
+            String suffix,
+            Baselines baselines,
+            @Nullable Experiment experiment,
+            @Nullable Showing showing) {
+        super(planned.name() + suffix);
         this.planned = planned;
-        this.purpose = purpose;
         this.baselines = baselines;
-        this.patience = Patience.of(purpose, baselines);
-        this.discovery = discovery;
+        this.experiment = experiment;
+        this.showing = showing;
+    }
+
+    static FaultRun first(Case planned, Baselines baselines) {
+        return new FaultRun(planned, "", baselines, null, null);
+    }
+
+    static FaultRun further(Case planned, Baselines baselines, Experiment experiment) {
+        return new FaultRun(
+                planned,
+                experiment == Experiment.UNSERVED ? ", to compare" : ", to confirm",
+                baselines,
+                experiment,
+                null);
+    }
+
+    static FaultRun showing(Case planned, Baselines baselines, Showing showing) {
+        return new FaultRun(planned, ", again", baselines, null, showing);
     }
 
     @Override
@@ -59,153 +82,236 @@ final class FaultRun extends Run {
 
     @Override
     public boolean showsFind() {
-        return purpose == Purpose.SHOW;
+        return showing != null && showing.failsTest();
+    }
+
+    private Duration longestTest() {
+        return LONGEST_TEST.plus(baselines.longestTime().multipliedBy(2));
     }
 
     @Override
     public Duration limit() {
-        return patience.ofWorker();
+        return longestTest().plus(LONGEST_WATCH);
     }
 
     @Override
-    void run(Trial trial) throws Throwable {
-        JoinedWorld world = trial.world();
-        Outlook outlook = Outlook.begin(world.moments(), patience.hasConsumers());
-        List<ArmedFault> armedFaults = planned.aims().stream()
-                .map(aim -> new ArmedFault(world.moments(), aim, own -> hasStalled(own, patience.ofChecks(), outlook)))
-                .toList();
-        Trail trail = Trail.around(armedFaults.get(0), world.moments());
-        List<Fault> faults = armedFaults.stream().map(ArmedFault::arm).toList();
-        Optional<Judged> ofTest = watched(trial, armedFaults, trail, outlook);
-        trail.close();
-        outlook.close();
-        Optional<Judged> ofFaults = undo(faults);
-        Optional<Judged> judged =
-                firstDeath(world).or(() -> ofFaults).or(() -> ofTest).or(() -> brokenPromise(world));
-        List<ArmedFault> fired = fired(armedFaults);
-        if (judged.isPresent()) {
-            throw fail(
-                    judged.get().result(),
-                    new Find(trial, planned, fired, trail, judged.get().failure()));
+    Execution prepare(Trial trial) {
+        return new WithFaults(trial);
+    }
+
+    /** An application that a fault has hit can also fail while the test closes it. */
+    @Override
+    public Throwable afterFailedCleanup(Throwable failure) {
+        if (outcome().hasPassed()) {
+            end(Outcome.withoutResult("the test has failed while it cleaned up: " + firstLine(failure.toString())));
         }
-        end(Outcome.of(fired.size() < armedFaults.size() ? Result.NOT_REACHED : Result.PASSED, ""));
-    }
-
-    private static Result judge(Throwable failure, JoinedWorld world, Judge judge) {
-        if (failure instanceof Dismissal) {
-            return Result.UNKNOWN;
-        }
-        return judge.fired().isEmpty() || hasDeaths(world) ? Result.FOUND : judge.of(failure);
-    }
-
-    /** {@return the failure of a fault; if a single fault cannot start an instance again, the application is to blame} */
-    private static Optional<Judged> undo(List<Fault> faults) {
-        try {
-            Closings.runAll(faults.stream().<Runnable>map(fault -> fault::close).toList());
-            return Optional.empty();
-        } catch (IllegalStateException problem) {
-            Throwable failure = Objects.requireNonNullElse(problem.getCause(), problem);
-            return Optional.of(new Judged(
-                    failure instanceof InstanceFailure && faults.size() == 1 ? Result.FOUND : Result.UNKNOWN, failure));
-        }
-    }
-
-    /** Takes the deaths of all applications, so that the end of the world does not report them again. */
-    private static Optional<Judged> firstDeath(JoinedWorld world) {
-        List<Judged> deaths = world.moments().applications().stream()
-                .flatMap(application -> application.takeDeaths().stream())
-                .map(death -> new Judged(Result.FOUND, death))
-                .toList();
-        return deaths.stream().findFirst();
-    }
-
-    private Optional<Judged> watched(Trial trial, List<ArmedFault> armedFaults, Trail trail, Outlook outlook) {
-        JoinedWorld world = trial.world();
-        long beginNanos = System.nanoTime();
-        Watchdog watchdog = new Watchdog(
-                world.members().get(0).engine(),
-                () -> hasDeaths(world)
-                        || isSilent(armedFaults, outlook)
-                        || System.nanoTime() - beginNanos > patience.ofRun().toNanos());
-        try (watchdog) {
-            trial.proceed();
-            return Optional.empty();
-        } catch (Throwable failure) {
-            Throwable seen = watchdog.place()
-                    .<Throwable>map(NoProgressError::new)
-                    .filter(stop -> !(failure instanceof CheckFailedError) && !Judge.isWait(failure))
-                    .orElse(failure);
-            Judge judge = new Judge(world.moments(), fired(armedFaults), trail, watchdog.stayBefore(failure), patience);
-            return Optional.of(new Judged(judge(seen, world, judge), seen));
-        }
-    }
-
-    private static List<ArmedFault> fired(List<ArmedFault> armedFaults) {
-        return armedFaults.stream().filter(armed -> armed.story().isPresent()).toList();
-    }
-
-    private static boolean hasDeaths(JoinedWorld world) {
-        return world.moments().applications().stream().anyMatch(ApplicationEngine::hasFailed);
-    }
-
-    /** A check of effects has its own patience, and then names what is missing. */
-    private boolean isSilent(List<ArmedFault> armedFaults, Outlook outlook) {
-        List<ArmedFault> fired = fired(armedFaults);
-        return !fired.isEmpty()
-                && fired.stream()
-                        .allMatch(fault -> !fault.isJudging() && hasStalled(fault, patience.ofWaits(), outlook));
-    }
-
-    private boolean hasStalled(ArmedFault fault, Duration limit, Outlook outlook) {
-        Duration stall = fault.stall();
-        return stall.compareTo(limit) >= 0 || (stall.compareTo(patience.ifSettled()) >= 0 && outlook.isSettled(fault));
-    }
-
-    private static Optional<Judged> brokenPromise(JoinedWorld world) {
-        try {
-            world.await().isRecovered();
-            world.check();
-            return Optional.empty();
-        } catch (CheckFailedError failure) {
-            return Optional.of(new Judged(Result.FOUND, failure));
-        } catch (ClusterStateException failure) {
-            return Optional.of(new Judged(Result.UNKNOWN, failure));
-        }
-    }
-
-    /** {@return the exception with which the run ends} */
-    private Throwable fail(Result result, Find find) {
-        Throwable failure = find.failure();
-        String text = firstLine(Find.words(failure));
-        if (result != Result.FOUND) {
-            end(Outcome.of(result, text));
-            return new Dismissal(result.words + ": " + text);
-        }
-        String symptom = Judge.isStall(failure) ? "no progress" : find.trial().symptom(failure);
-        boolean isTooLong = purpose == Purpose.CONFIRM && elapsed().compareTo(LONGEST_SHOWN) > 0;
-        if (purpose != Purpose.SHOW && !isTooLong) {
-            end(Outcome.found(text, symptom, false));
-            return new Dismissal("this failure counts only if it is new, and comes again: " + text);
-        }
-        Throwable report = find.report(discovery.words(realTime()), baselines);
-        if (isTooLong) {
-            report.addSuppressed(new Note("This run needs " + elapsed().toSeconds()
-                    + " s in real time. So the testkit reports it from a worker, which has skipped the idle time."));
-        }
-        end(Outcome.found(firstLine(String.valueOf(report.getMessage())), symptom, true));
-        return report;
+        return new Dismissal("the end of a run with faults has failed: " + failure);
     }
 
     private static String firstLine(String text) {
         return text.lines().findFirst().orElse("");
     }
 
-    /** An application that a fault has hit can also fail while the test closes it. */
-    @Override
-    public Throwable afterFailedCleanup(Throwable failure) {
-        if (outcome().result() == Result.PASSED) {
-            end(Outcome.of(Result.REACHED_THE_TEST, firstLine(failure.toString())));
+    /** @param nanos when the run has failed, as {@link System#nanoTime} has it */
+    private record Thrown(Source source, Throwable exception, long nanos) {
+        static Thrown now(Source source, Throwable exception) {
+            return new Thrown(source, exception, System.nanoTime());
         }
-        return new Dismissal("the end of a run with faults has failed: " + failure);
+    }
+
+    private final class WithFaults implements Execution {
+        private final Trial trial;
+        private final JoinedWorld world;
+        private final StepLog log;
+        private final Senders senders;
+        private final List<ArmedFault> armed;
+        private final List<Fault> faults;
+        private final Thread test = Thread.currentThread();
+        private final TestThread watchdog;
+        private final List<InstanceFailure> deaths = new ArrayList<>();
+
+        WithFaults(Trial trial) {
+            this.trial = trial;
+            world = trial.world();
+            log = StepLog.begin(world.moments());
+            senders = Senders.begin(world.moments());
+            armed = planned.aims().stream()
+                    .map(aim -> new ArmedFault(world.moments(), aim))
+                    .toList();
+            faults = armed.stream().map(ArmedFault::arm).toList();
+            if (experiment == Experiment.HELD_TEST) {
+                SkippedTime.afterNextWait(test, this::holdTest);
+            }
+            watchdog = new TestThread(
+                    world.members().get(0).engine(),
+                    () -> world.moments().applications().stream().anyMatch(ApplicationEngine::hasLostProcess)
+                            || elapsed().compareTo(longestTest()) > 0);
+        }
+
+        /** Runs on the thread of the test, in the middle of a wait of any library. So it must not throw an exception. */
+        private void holdTest() {
+            if (fired().isEmpty()) {
+                SkippedTime.afterNextWait(test, this::holdTest);
+                return;
+            }
+            try {
+                armed.forEach(ArmedFault::awaitRest);
+            } catch (EngineException interrupted) {
+                // The thread is still interrupted, so its own wait ends too.
+            }
+        }
+
+        private List<ArmedFault> fired() {
+            return armed.stream()
+                    .filter(fault -> fault.hit().isPresent())
+                    .sorted(Comparator.comparingLong(
+                            fault -> fault.hit().orElseThrow().micros()))
+                    .toList();
+        }
+
+        @Override
+        public void testHasEnded() {
+            watchdog.close();
+            armed.forEach(ArmedFault::disarm);
+            if (experiment == Experiment.HELD_TEST) {
+                SkippedTime.afterNextWait(test, () -> {});
+            }
+        }
+
+        @Override
+        public void finish(Optional<Throwable> failure) throws Throwable {
+            try (log;
+                    senders) {
+                Optional<Thrown> ofTest = failure.map(this::thrownByTest);
+                Optional<Thrown> ofFaults = undoFaults();
+                if (ofTest.isEmpty() && ofFaults.isEmpty() && trial.mayLeaveClients()) {
+                    new Rest(world.moments(), log).await((int) baselines.least(Baseline::population));
+                }
+                Optional<Thrown> thrown =
+                        deadProcess().or(() -> ofFaults).or(() -> ofTest).or(this::brokenPromise);
+                if (thrown.isPresent()) {
+                    throw fail(thrown.get());
+                }
+                end(Outcome.observed(
+                        new Observed(new Observation(faultsAtEnd(), null), "", notesOfPassedTest(), elapsed()), ""));
+            }
+        }
+
+        private Thrown thrownByTest(Throwable failure) {
+            Optional<StackTraceElement[]> place = watchdog.interruptedAt();
+            if (place.isEmpty()) {
+                return new Thrown(
+                        FailedTest.sourceOf(failure),
+                        failure,
+                        watchdog.timeOf(failure).orElseGet(System::nanoTime));
+            }
+            AssertionError endless = new AssertionError("the test still waited after "
+                    + longestTest().toMinutes() + " minutes, so the testkit has ended it");
+            endless.setStackTrace(place.get());
+            return Thrown.now(Source.TEST, endless);
+        }
+
+        /** {@return the failure of a fault; if a single fault cannot start an instance again, the application is to blame} */
+        private Optional<Thrown> undoFaults() {
+            try {
+                Closings.runAll(
+                        faults.stream().<Runnable>map(fault -> fault::close).toList());
+                world.await().isRecovered();
+                return Optional.empty();
+            } catch (ClusterStateException notRecovered) {
+                return Optional.of(Thrown.now(Source.NO_RESULT, notRecovered));
+            } catch (IllegalStateException problem) {
+                Throwable failure = Objects.requireNonNullElse(problem.getCause(), problem);
+                return Optional.of(Thrown.now(
+                        failure instanceof InstanceFailure && faults.size() == 1
+                                ? Source.DEAD_INSTANCE
+                                : Source.NO_RESULT,
+                        failure));
+            }
+        }
+
+        /** Takes the deaths of all applications, so that neither the check nor the end of the world reports them. */
+        private Optional<Thrown> deadProcess() {
+            world.moments().applications().forEach(application -> deaths.addAll(application.takeDeaths()));
+            return deaths.stream()
+                    .filter(InstanceFailure::isEndOfProcess)
+                    .findFirst()
+                    .map(death -> Thrown.now(Source.DEAD_INSTANCE, death));
+        }
+
+        private List<String> deadThreads() {
+            return deaths.stream()
+                    .filter(death -> !death.isEndOfProcess())
+                    .map(InstanceFailure::story)
+                    .toList();
+        }
+
+        private Optional<Thrown> brokenPromise() {
+            try {
+                world.check();
+                return Optional.empty();
+            } catch (CheckFailedError failure) {
+                return Optional.of(Thrown.now(FailedTest.sourceOf(failure), failure));
+            } catch (ClusterStateException failure) {
+                return Optional.of(Thrown.now(Source.NO_RESULT, failure));
+            }
+        }
+
+        private Faults faultsAtEnd() {
+            if (fired().size() < armed.size()) {
+                return fired().isEmpty() ? Faults.NONE_CAME : Faults.ONLY_SOME_CAME;
+            }
+            if (!armed.stream().allMatch(ArmedFault::hadTarget)) {
+                return Faults.HAD_NO_TARGET;
+            }
+            return armed.stream().anyMatch(ArmedFault::wasCutShort) ? Faults.STILL_LASTED : Faults.WERE_UNDONE;
+        }
+
+        private List<String> notesOfPassedTest() {
+            return fired().isEmpty()
+                    ? List.of()
+                    : Stream.concat(
+                                    deadThreads().stream().limit(1),
+                                    Differences.ofWrites(baselines, Work.of(world, log, System.nanoTime())).stream())
+                            .toList();
+        }
+
+        /** {@return the exception with which the run ends} */
+        private Throwable fail(Thrown thrown) {
+            String text = firstLine(Find.words(thrown.exception()));
+            if (thrown.source() == Source.NO_RESULT) {
+                end(Outcome.withoutResult(text));
+                return new Dismissal("no result: " + text);
+            }
+            Duration time = elapsed();
+            Differences differences = new Differences(baselines, Work.of(world, log, thrown.nanos()), Traces.of(world));
+            FailedTest failed = new FailedTest(
+                    trial, thrown.source(), thrown.exception(), thrown.nanos(), fired(), log, differences);
+            Failure failure =
+                    failed.observe(senders.mayHaveHitTheTest(failed.hits().toList()), watch());
+            Optional<Thrown> unusedLaterDeath = deadProcess();
+            boolean lasted = !fired().isEmpty() && failed.sinceRecovery().isZero();
+            Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);
+            Observed observed = new Observed(observation, failed.signature(), differences.newDestinations(), time);
+            if (showing == null || !Judge.failsAlike(observation, showing.evidence())) {
+                end(Outcome.observed(observed, text));
+                return new Dismissal("this failure counts only if further runs confirm it: " + text);
+            }
+            AssertionError report = showing.report(new Find(failed, planned, deadThreads()), time);
+            end(Outcome.observed(observed, String.valueOf(report.getMessage())).asShown(showing.failsTest()));
+            return showing.failsTest() ? report : new Dismissal("the settings make this find a warning: " + text);
+        }
+
+        /** {@return when the watch after a failure has ended, if this run has one} */
+        private OptionalLong watch() {
+            if (!trial.mayLeaveClients()
+                    || (experiment != Experiment.WATCHED_REPEAT && experiment != Experiment.HELD_TEST)) {
+                return OptionalLong.empty();
+            }
+            Rest.idle(
+                    LONGEST_WATCH,
+                    REAL_WATCH.plus(world.moments().reconnectPause().multipliedBy(2)));
+            return OptionalLong.of(System.nanoTime());
+        }
     }
 }

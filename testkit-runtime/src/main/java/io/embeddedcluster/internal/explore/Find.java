@@ -1,101 +1,118 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.check.CheckFailedError;
-import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.history.Outcome;
-import io.embeddedcluster.internal.application.InstanceFailure;
-import io.embeddedcluster.internal.effect.CauseCheck;
-import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.moment.ArmedFault;
-import io.embeddedcluster.internal.moment.Trail;
+import io.embeddedcluster.internal.explore.judge.Failure.Source;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.world.JoinedWorld;
-import java.util.ArrayList;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A failure that has come twice, in a world that still runs.
+ * Writes the report of a failure that the judge has confirmed. The world of the run must still be open.
  *
- * @param fired the faults whose moments have come
+ * @param deaths of the threads of instances
  */
-record Find(Trial trial, Case planned, List<ArmedFault> fired, Trail trail, Throwable failure) {
+record Find(FailedTest failed, Case planned, List<String> deaths) {
 
     private static final int MOST_CHARS = 300;
+    private static final int MOST_DIFFERENCES = 4;
+    private static final int MOST_FINDINGS = 2;
 
     /**
      * Returns the failure of the test: the consequence, the fault and the cause in three lines, and code that repeats it.
      *
-     * @param baselines of the two runs without faults
+     * @param when as in {@link Showing}
      */
-    Throwable report(String when, Baselines baselines) {
-        if (fired.isEmpty()) {
-            failure.addSuppressed(new Note(QuietRun.FLAKY));
-            return failure;
-        }
-        String[] parts = anomaly(baselines.first().sources())
-                .map(story -> story.split(": ", 2))
-                .orElse(new String[] {consequence()});
-        String cause = (parts.length > 1 ? Optional.of(parts[1]) : causeInHistory())
-                .map(this::withSteps)
-                .orElseGet(() -> causeInSteps(baselines));
-        String faults = fired.stream().flatMap(fault -> fault.story().stream()).collect(Collectors.joining(". Then "));
+    AssertionError report(Result result, String when) {
+        String[] parts = anomaly().map(story -> story.split(": ", 2)).orElse(new String[] {consequence()});
+        String times = result == Result.DEADLINE
+                ? "The test gave up " + failed.sinceFault().toSeconds() + " s after the fault, and "
+                        + failed.sinceRecovery().toSeconds() + " s after the servers had recovered. "
+                : "";
+        String lines = parts[0].replaceFirst("\\.$", "") + ". " + times + "Found in " + when + ".\nFault: "
+                + failed.hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
+                + cause(Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", ""))) + ".";
         AssertionError report = new AssertionError(
-                parts[0] + ". Found in " + when + ".\nFault: " + faults + ".\nCause: " + cause + ".\n\n"
-                        + trial.repetition(planned.aims(), needsCheck()),
-                failure);
-        report.setStackTrace(failure.getStackTrace());
+                failed.log().withClientNames(lines) + "\n\n" + failed.trial().repetition(planned.aims(), needsCheck()),
+                failed.exception());
+        report.setStackTrace(failed.exception().getStackTrace());
         return report;
     }
 
-    /** The history knows what became of a message. The steps around the fault show what else the application did. */
-    private String withSteps(String cause) {
-        String anomaly = Trial.anomalyOf(failure).orElse("");
-        List<String> facts = new ArrayList<>(List.of(cause.replaceFirst("\\.$", "")));
-        if (Judge.isStall(failure) || anomaly.equals(CauseCheck.MISSING)) {
-            factsOfServers().filter(fact -> !cause.contains(fact)).forEach(facts::add);
-            facts.addAll(trail.factsOfUndoneWork());
-        } else if (anomaly.equals(CauseCheck.DOUBLED)) {
-            trail.factOfDoubledWork().ifPresent(facts::add);
+    /** A check follows one message, and knows its reason. Without a check, the testkit can only list differences. */
+    private String cause(Optional<String> reason) {
+        List<String> differences = differences(reason.isPresent())
+                .distinct()
+                .filter(difference ->
+                        reason.filter(known -> known.contains(difference)).isEmpty())
+                .limit(MOST_DIFFERENCES)
+                .toList();
+        if (differences.isEmpty()) {
+            return reason.orElse(
+                    "the servers have seen no difference from the runs without faults, other than the fault");
         }
-        return String.join("; ", facts);
+        return reason.map(known -> known + ". This run also differs").orElse("this run differs")
+                + " from the runs without faults: " + String.join("; ", differences);
     }
 
-    private Stream<String> factsOfServers() {
-        return world().members().stream().flatMap(member -> member.adapter().factsOfUndoneWork().stream());
+    private Stream<String> differences(boolean hasReason) {
+        Differences all = failed.differences();
+        return Stream.of(
+                        deaths.stream().limit(1),
+                        hasReason ? Stream.<String>empty() : findings(),
+                        firstRefusal().stream(),
+                        failed.hasWaited() ? all.newFacts().stream() : Stream.<String>empty(),
+                        all.newSteps().stream().limit(MOST_FINDINGS),
+                        all.newDestinations().stream(),
+                        hasReason ? Stream.<String>empty() : all.wrongEffects().stream(),
+                        failed.hasWaited() ? all.backlogs().stream() : Stream.<String>empty(),
+                        hasReason ? Stream.<String>empty() : all.otherNumbers().stream())
+                .flatMap(some -> some);
+    }
+
+    /** The findings about a message that the failure names come first. */
+    private Stream<String> findings() {
+        String text = words(failed.exception());
+        return failed.differences().newFindings().stream()
+                .sorted(Comparator.comparing((String story) -> Pattern.compile("\"([^\"]+)\"")
+                        .matcher(story)
+                        .results()
+                        .noneMatch(name -> text.contains(name.group(1)))))
+                .limit(MOST_FINDINGS);
     }
 
     private JoinedWorld world() {
-        return trial.world();
+        return failed.trial().world();
     }
 
     private boolean needsCheck() {
-        return failure instanceof CheckFailedError check
+        return failed.exception() instanceof CheckFailedError check
                 && check.result().anomalies().stream()
                         .noneMatch(anomaly -> anomaly.name().endsWith("-effect"));
     }
 
-    /** If the application has stopped, the effects that it had without faults show what is missing. */
-    private Optional<String> anomaly(Map<String, String> sources) {
-        if (failure instanceof CheckFailedError check) {
+    /** If the test has waited in vain, the effects that the application had without faults show which message is missing. */
+    private Optional<String> anomaly() {
+        if (failed.exception() instanceof CheckFailedError check) {
             return story(check);
         }
-        if (failure instanceof InstanceFailure) {
-            return String.valueOf(failure.getMessage()).lines().findFirst();
+        if (failed.source() == Source.DEAD_INSTANCE) {
+            return String.valueOf(failed.exception().getMessage()).lines().findFirst();
         }
-        return !Judge.isStall(failure)
-                ? Optional.empty()
-                : sources.entrySet().stream()
-                        .flatMap(
-                                source -> Coverage.of(world(), source.getKey(), source.getValue())
-                                        .failure()
-                                        .flatMap(Find::story)
-                                        .stream())
-                        .findFirst();
+        return failed.differences().baselines().first().sources().entrySet().stream()
+                .filter(any -> failed.hasWaited())
+                .flatMap(source ->
+                        Coverage.of(world(), source.getKey(), source.getValue())
+                                .failure()
+                                .flatMap(Find::story)
+                                .stream())
+                .findFirst();
     }
 
     private static Optional<String> story(CheckFailedError check) {
@@ -104,49 +121,38 @@ record Find(Trial trial, Case planned, List<ArmedFault> fired, Trail trail, Thro
                 .flatMap(anomaly -> anomaly.story().lines().findFirst());
     }
 
-    /** {@return the message of a failed check or wait; for another exception, also its type} */
+    /** {@return the message of a failed assertion or wait; for another exception, also its type} */
     static String words(Throwable failure) {
-        return (failure instanceof AssertionError || failure instanceof IllegalStateException || Judge.isWait(failure)
-                        ? String.valueOf(failure.getMessage())
-                        : failure.toString())
-                .strip();
+        boolean speaksForItself = failure instanceof AssertionError
+                || failure instanceof ClusterStateException
+                || failure instanceof Dismissal;
+        return (speaksForItself ? String.valueOf(failure.getMessage()) : failure.toString()).strip();
     }
 
+    /** A library for waits wraps the last failed assertion in a text that begins with the name of a lambda. */
     private String consequence() {
-        // Awaitility's own text begins with the name of a lambda.
-        Throwable told = Judge.isWait(failure) && failure.getCause() instanceof AssertionError wrong ? wrong : failure;
-        String text = words(told);
-        String line = (Judge.isWait(told) ? text.lines().findFirst().orElse("") : text).replaceAll("\\s+", " ");
+        Throwable exception = failed.exception();
+        Throwable told = !(exception instanceof AssertionError) && exception.getCause() instanceof AssertionError wrong
+                ? wrong
+                : exception;
+        String line = (told instanceof AssertionError
+                        ? words(told)
+                        : words(told).lines().findFirst().orElse(""))
+                .replaceAll("\\s+", " ");
         return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "…" : line;
     }
 
-    private Optional<String> causeInHistory() {
-        return world().members().stream()
-                .flatMap(member -> world().timeline().findingsOf(member, true).stream())
-                .filter(finding -> finding.status() != Finding.Status.UNKNOWN)
-                .min(Comparator.comparingLong(Finding::endMicros))
-                .map(finding -> "the history shows that " + finding.story());
-    }
-
-    private String causeInSteps(Baselines baselines) {
-        OptionalInt usualCount = baselines.answerCount(planned.moment());
-        List<String> facts =
-                new ArrayList<>(Judge.isStall(failure) ? factsOfServers().toList() : List.of());
-        facts.addAll(trail.facts(usualCount, Judge.isStall(failure)));
-        firstRefusal().ifPresent(facts::add);
-        return String.join("; ", facts);
-    }
-
-    /** {@return the first request after the fault about the same key or znode that a server has answered with an error} */
+    /** {@return the first request that a server has refused after a lost answer about the same key or znode, unless it has refused such a request before} */
     private Optional<String> firstRefusal() {
-        long faultMicros = fired.get(0).firedMicros();
-        return world().timeline().operations().stream()
-                .filter(operation -> operation.beginMicros() > faultMicros
-                        && operation.outcome() == Outcome.FAIL
-                        && !operation.subject().isEmpty()
-                        && fired.get(0).isAbout(operation.subject()))
+        return failed.hits()
                 .findFirst()
-                .map(operation -> operation.node() + " refused " + operation.function() + " of " + operation.subject()
-                        + " (" + operation.detail() + ")");
+                .filter(Hit::withholdsAnswerToWrite)
+                .flatMap(hit -> world().timeline().operations().stream()
+                        .filter(operation -> operation.outcome() == io.embeddedcluster.history.Outcome.FAIL
+                                && hit.isAbout(operation.subject()))
+                        .findFirst()
+                        .filter(operation -> operation.beginMicros() > hit.micros())
+                        .map(operation -> operation.node() + " refused " + operation.function() + " of "
+                                + operation.subject() + " (" + operation.detail() + ")"));
     }
 }

@@ -54,6 +54,11 @@ public final class Merger {
                 parts.stream()
                         .flatMap(part -> part.remarks().stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                parts.stream()
+                        .flatMap(part -> part.untriedKinds().stream())
+                        .distinct()
+                        .toList(),
+                first.isBySwitch());
     }
 }

@@ -1,116 +1,143 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.judge.Evidence;
+import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Result;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** How a run has ended. It is immutable, and a worker sends it to the test's JVM. */
 public final class Outcome implements Serializable {
-
     private static final long serialVersionUID = 1L;
 
-    /** What the place of a run has added to its result. */
-    enum Incident {
-        NONE,
+    /** The kinds of ends. */
+    enum Ending {
+        NOT_BEGUN,
+        PASSED,
+        FAILED,
+        /** The run has failed with a find, which the settings make a warning. */
+        WARNED,
+        /** The run has ended with the report of a find. */
+        REPORTED,
         /** The test has failed outside of its method, for example in its setup, or because a node has thrown an exception. */
         FAILED_OUTSIDE,
         /** The worker has ended or hangs. */
         LOST
     }
 
-    private final Result result;
+    static final Outcome NOT_BEGUN = of(Ending.NOT_BEGUN, "");
+
+    private final Ending ending;
     private final String text;
-    private String symptom = "";
-    private Incident incident = Incident.NONE;
-    private @Nullable Baseline baseline;
-    private byte[] page = {};
-    private boolean isReported;
-    private @Nullable AssertionError report;
 
-    private Outcome(Result result, String text) {
-        this.result = result;
+    /** A {@link Baseline} or an {@link Observed}, if the run has a result. */
+    private final @Nullable Serializable result;
+
+    private final byte[] page;
+    private final @Nullable AssertionError report;
+
+    private Outcome(
+            Ending ending, String text, @Nullable Serializable result, byte[] page, @Nullable AssertionError report) {
+        this.ending = ending;
         this.text = text;
+        this.result = result;
+        this.page = page;
+        this.report = report;
     }
 
-    /** @param text the first line of the failure, or empty */
-    static Outcome of(Result result, String text) {
-        return new Outcome(result, text);
+    private static Outcome of(Ending ending, String text) {
+        return new Outcome(ending, text, null, new byte[0], null);
     }
 
-    /** @param symptom what all equal failures have in common */
-    static Outcome found(String text, String symptom, boolean isReported) {
-        Outcome found = new Outcome(Result.FOUND, text);
-        found.isReported = isReported;
-        found.symptom = symptom;
-        return found;
+    static Outcome withoutResult(String text) {
+        return of(Ending.FAILED, text);
     }
 
-    /** @param page of the run; can be empty */
-    static Outcome passed(Baseline baseline, byte[] page) {
-        Outcome passed = new Outcome(Result.PASSED, "");
-        passed.baseline = baseline;
-        passed.page = page;
-        return passed;
+    /** @param text of the failure, or empty */
+    static Outcome observed(Observed observed, String text) {
+        return new Outcome(
+                observed.observation().failure() == null ? Ending.PASSED : Ending.FAILED,
+                text,
+                observed,
+                new byte[0],
+                null);
+    }
+
+    /**
+     * Returns the outcome of a run without faults.
+     *
+     * @param baseline null for a run that only has to pass
+     * @param page of the run; can be empty
+     */
+    static Outcome passed(@Nullable Baseline baseline, byte[] page) {
+        return new Outcome(Ending.PASSED, "", baseline, page, null);
     }
 
     /** {@return the outcome of a run in a worker whose test has failed outside of its method, or has not run} */
     public static Outcome failedOutside(String reason) {
-        return after(Incident.FAILED_OUTSIDE, reason);
+        return of(Ending.FAILED_OUTSIDE, reason);
     }
 
     /** {@return the outcome of a run whose worker has ended or hangs} */
     public static Outcome lost(String reason) {
-        return after(Incident.LOST, reason);
+        return of(Ending.LOST, reason);
     }
 
-    private static Outcome after(Incident incident, String reason) {
-        Outcome unknown = new Outcome(Result.UNKNOWN, reason);
-        unknown.incident = incident;
-        return unknown;
+    Outcome asShown(boolean failsTest) {
+        return new Outcome(failsTest ? Ending.REPORTED : Ending.WARNED, text, result, page, null);
     }
 
-    /** {@return this find with the failure that the user must see, because its worker cannot show it} */
+    /** {@return this outcome with a failure that the user must see, because its worker cannot show it} */
     public Outcome withReport(AssertionError failure) {
-        Outcome found = found(text, symptom, true);
-        found.report = failure;
-        return found;
+        return new Outcome(ending, text, result, page, failure);
     }
 
-    /** {@return the result; {@link Result#NOT_TRIED} if the test method has not begun} */
-    public Result result() {
-        return result;
+    Ending ending() {
+        return ending;
     }
 
-    /** {@return the first line of the failure, or an empty text} */
+    /** {@return the first line of the failure, the whole report of a find, or an empty text} */
     public String text() {
         return text;
     }
 
     /** {@return whether the test method has begun} */
     public boolean hasBegun() {
-        return result != Result.NOT_TRIED;
+        return ending != Ending.NOT_BEGUN;
+    }
+
+    boolean hasPassed() {
+        return ending == Ending.PASSED;
     }
 
     /** {@return whether the run has ended with the report of a find} */
     public boolean isReported() {
-        return isReported;
+        return ending == Ending.REPORTED;
     }
 
     /** {@return whether the JVM of this run can execute another run} A failure without a fault can come from what earlier runs have left there. */
     public boolean leavesWorkerUsable(Run run) {
-        return incident == Incident.NONE && (run.hasFaults() || baseline != null);
+        return run.hasFaults() ? ending != Ending.FAILED_OUTSIDE && ending != Ending.LOST : hasPassed();
     }
 
-    String symptom() {
-        return symptom;
-    }
-
-    Incident incident() {
-        return incident;
+    /** {@return how a run has ended that has not failed, in words} */
+    public String wordsOfPassedRun() {
+        return observed()
+                .map(seen -> Judge.suspect(new Evidence(seen.observation(), Set.of(), List.of())))
+                .map(Result.class::cast)
+                .orElse(Result.PASSED)
+                .words();
     }
 
     Optional<Baseline> baseline() {
-        return Optional.ofNullable(baseline);
+        return result instanceof Baseline baseline ? Optional.of(baseline) : Optional.empty();
+    }
+
+    Optional<Observed> observed() {
+        return result instanceof Observed observed ? Optional.of(observed) : Optional.empty();
     }
 
     byte[] page() {

@@ -73,8 +73,9 @@ final class Plan {
     static List<Case> spared(List<Moment> moments) {
         return moments.stream()
                 .flatMap(moment -> moment.faultTypes().stream()
-                        .filter(faultType -> isSpared(moment, faultType))
-                        .map(faultType -> new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, faultType.name())))))
+                        .filter(faultType -> isPlanned(faultType) && isSpared(moment, faultType))
+                        .map(faultType ->
+                                new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, faultType.name())))))
                 .toList();
     }
 
@@ -83,10 +84,14 @@ final class Plan {
     }
 
     private static Stream<Option> allowed(Moment moment) {
-        return moment.faultTypes().stream().filter(faultType -> !isSpared(moment, faultType));
+        return moment.faultTypes().stream().filter(faultType -> isPlanned(faultType) && !isSpared(moment, faultType));
     }
 
-    private static boolean isNamed(Case planned, String name) {
+    private static boolean isPlanned(Option faultType) {
+        return !faultType.traits().contains(FaultType.Trait.ONLY_IN_DOUBT);
+    }
+
+    static boolean isNamed(Case planned, String name) {
         return planned.faults().contains(name) || planned.moment().contains(name);
     }
 

@@ -1,13 +1,22 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
+import io.embeddedcluster.internal.moment.StepLog;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,13 +28,19 @@ public final class QuietRun extends Run {
     /** The name of the first such run. */
     public static final String NAME = "without faults";
 
-    static final String FLAKY =
+    private static final String FLAKY =
             "The test fails now and then without any fault (expected: a test that always passes without an exploration; wait for conditions, not for times).";
 
     private static final String FAILING =
             "The test fails without any fault (expected: a test that passes without an exploration).";
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final String CONTROL = NAME + ", to compare";
+
+    /** A run with skipped time stays idle so long after its test, to learn the heartbeats of the application. */
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private static final Duration REAL_IDLE = Duration.ofSeconds(1);
     private static final int MOST_COMPARED = 4;
     private static final int MOST_CAUSES = 20;
 
@@ -55,6 +70,11 @@ public final class QuietRun extends Run {
         return new QuietRun(NAME + ", on trial", "", title);
     }
 
+    /** {@return a run that only shows whether the test fails by itself} */
+    static QuietRun control() {
+        return new QuietRun(CONTROL, "", "");
+    }
+
     /** {@return the beginning of a failure in one line} */
     public static String inOneLine(Throwable failure) {
         return failure.toString().strip().lines().limit(3).map(String::strip).collect(Collectors.joining(" "));
@@ -78,27 +98,90 @@ public final class QuietRun extends Run {
     }
 
     @Override
-    void run(Trial trial) throws Throwable {
+    Execution prepare(Trial trial) {
         JoinedWorld world = trial.world();
         MomentCounter counter = MomentCounter.begin(world.moments());
-        Duration longestGap;
-        try (counter) {
-            trial.proceed();
-            longestGap = world.moments().longestGap();
+        StepLog log = StepLog.begin(world.moments());
+        return new Execution() {
+            @Override
+            public void testHasEnded() {
+                counter.close();
+            }
+
+            @Override
+            public void finish(Optional<Throwable> failure) throws Throwable {
+                try (log) {
+                    if (failure.isPresent()) {
+                        throw failed(failure.get());
+                    }
+                    Baseline baseline = name().equals(CONTROL) ? null : baseline(trial, counter.counts(), log);
+                    check(world);
+                    end(Outcome.passed(baseline, title.isEmpty() ? new byte[0] : Explored.pageOf(title, world)));
+                }
+            }
+        };
+    }
+
+    private void check(JoinedWorld world) throws Throwable {
+        try {
             world.check();
-        } catch (Throwable failure) {
+        } catch (CheckFailedError | ClusterStateException failure) {
             throw failed(failure);
         }
-        MomentCounts counts = counter.counts();
-        end(Outcome.passed(
-                new Baseline(counts, longestGap, elapsed(), sources(world, counts), world.seed()),
-                title.isEmpty() ? new byte[0] : Explored.pageOf(title, world)));
+    }
+
+    private Baseline baseline(Trial trial, MomentCounts counts, StepLog log) {
+        JoinedWorld world = trial.world();
+        Duration time = elapsed();
+        Duration longestGap = world.moments().longestGap();
+        Work atEnd = Work.of(world, log, System.nanoTime());
+        int population = world.moments().population();
+        Map<String, String> sources = sources(world, counts);
+        Traces traces = Traces.of(world);
+        if (trial.mayLeaveClients()) {
+            new Rest(world.moments(), log).await(0);
+        }
+        Work atRest = Work.of(world, log, System.nanoTime());
+        Set<String> background = SkippedTime.hasAgent() && !title.isEmpty() ? background(world, log, atRest) : Set.of();
+        List<String> unusedLinks = world.links().stream()
+                .map(ClusterParts::of)
+                .filter(link -> !(link.engine() instanceof ApplicationEngine)
+                        && log.kinds().stream().noneMatch(kind -> kind.member().equals(link)))
+                .map(link -> link.cluster().nodes().get(0).name())
+                .toList();
+        boolean hasInstances = !world.moments().applications().isEmpty();
+        return new Baseline(
+                counts,
+                longestGap,
+                time,
+                sources,
+                atEnd,
+                population,
+                atRest,
+                background,
+                traces,
+                hasInstances,
+                unusedLinks,
+                world.seed());
+    }
+
+    /** {@return the steps, topics and queues that still grow while the application is idle} */
+    private static Set<String> background(JoinedWorld world, StepLog log, Work atRest) {
+        Rest.idle(IDLE, REAL_IDLE);
+        Work later = Work.of(world, log, System.nanoTime());
+        return Stream.concat(
+                        later.steps().keySet().stream().filter(kind -> later.count(kind) > atRest.count(kind)),
+                        later.messages().keySet().stream()
+                                .filter(name -> later.messagesOf(name).storedCount()
+                                        > atRest.messagesOf(name).storedCount()))
+                .collect(Collectors.toSet());
     }
 
     private Throwable failed(Throwable failure) {
-        end(Outcome.of(Result.UNKNOWN, inOneLine(failure)));
+        end(Outcome.withoutResult(inOneLine(failure)));
         if (remark.isEmpty()) {
-            return new Dismissal("the test cannot run in this way: " + outcome().text());
+            return new Dismissal(
+                    "the test has failed without a fault: " + outcome().text());
         }
         failure.addSuppressed(new Note(remark));
         return failure;

@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.explore;
 import java.io.Serializable;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** One run of an exploration. A worker gets a copy of it. Threading: a {@link Runner} executes it on any thread. */
 public abstract class Run implements Serializable {
@@ -10,9 +12,18 @@ public abstract class Run implements Serializable {
     private static final long serialVersionUID = 1L;
 
     private final String name;
-    private volatile Outcome outcome = Outcome.of(Result.NOT_TRIED, "");
+    private volatile Outcome outcome = Outcome.NOT_BEGUN;
     private long beginNanos;
-    private long beginRealMillis;
+    private transient volatile @Nullable Execution execution;
+
+    /** The part of a run that needs its world. */
+    interface Execution {
+        /** The test method has returned or thrown. This method runs on the thread of the test, and does not wait. */
+        void testHasEnded();
+
+        /** As {@link Run#finish}. */
+        void finish(Optional<Throwable> failure) throws Throwable;
+    }
 
     Run(String name) {
         this.name = name;
@@ -23,20 +34,47 @@ public abstract class Run implements Serializable {
         return name;
     }
 
-    /**
-     * Runs and judges the test. Each exception but a {@link Dismissal} is a failure that the user must see.
-     *
-     * @throws Dismissal if the run has failed, but the failure does not count
-     */
+    /** Calls {@link #begin} and {@link #finish}. */
     public final void execute(Trial trial) throws Throwable {
-        outcome = Outcome.of(Result.UNKNOWN, "");
-        beginNanos = System.nanoTime();
-        beginRealMillis = realMillis();
-        trial.world().history().start();
-        run(trial);
+        Optional<Throwable> failure = Optional.empty();
+        try {
+            begin(trial);
+        } catch (Throwable thrown) {
+            failure = Optional.of(thrown);
+        }
+        finish(failure);
     }
 
-    abstract void run(Trial trial) throws Throwable;
+    /** Runs the test method, and throws what it throws. A timeout of the test can end this method, but not {@link #finish}. */
+    public final void begin(Trial trial) throws Throwable {
+        outcome = Outcome.withoutResult("");
+        beginNanos = System.nanoTime();
+        trial.world().history().start();
+        Execution prepared = prepare(trial);
+        execution = prepared;
+        try {
+            trial.proceed();
+        } finally {
+            prepared.testHasEnded();
+        }
+    }
+
+    /**
+     * Observes what the test has left. Each exception but a {@link Dismissal} is a failure that the user must see.
+     *
+     * @param failure of the test method
+     * @throws Dismissal if the run has failed, but the failure does not count
+     */
+    public final void finish(Optional<Throwable> failure) throws Throwable {
+        Execution begun = execution;
+        execution = null;
+        if (begun == null) {
+            throw failure.orElseThrow();
+        }
+        begun.finish(failure);
+    }
+
+    abstract Execution prepare(Trial trial);
 
     /**
      * Takes note that the test has failed while it cleaned up.
@@ -70,12 +108,8 @@ public abstract class Run implements Serializable {
         return Duration.ofNanos(System.nanoTime() - beginNanos);
     }
 
-    /** {@return the same without the skipped time} */
-    final Duration realTime() {
-        return Duration.ofMillis(realMillis() - beginRealMillis);
-    }
-
-    private static long realMillis() {
+    /** {@return a time that no worker skips} */
+    static long realMillis() {
         return ManagementFactory.getRuntimeMXBean().getUptime();
     }
 }

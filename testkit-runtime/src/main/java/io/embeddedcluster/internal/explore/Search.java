@@ -1,38 +1,55 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.explore.FaultRun.Purpose;
+import io.embeddedcluster.internal.explore.Outcome.Ending;
+import io.embeddedcluster.internal.explore.judge.Controls;
+import io.embeddedcluster.internal.explore.judge.Decision;
+import io.embeddedcluster.internal.explore.judge.Evidence;
+import io.embeddedcluster.internal.explore.judge.Experiment;
+import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Tries the cases of a plan until the time is over. A failure must come again with skipped time, and then in the test's own JVM.
+ * Tries the cases of a plan until the time is over, and makes the runs for which the {@link Judge} asks.
  *
  * <p>Threading: the thread of the exploration; the runs can have other threads.
  */
 final class Search {
+    /** A find whose run needs more time than this is not shown in real time. */
+    private static final Duration LONGEST_SHOWN = Duration.ofMinutes(1);
 
-    /** A failure counts if it comes again in this number of further runs. */
-    private static final int REPETITIONS = 3;
+    /** A find that has come in each repeat gets so many runs to show itself. A rarer find gets more runs. */
+    private static final int SHOWING_TRIES = 3;
+
+    /** Runs without faults are cheaper than failing runs, so each turn has several of them. */
+    private static final int CONTROLS_PER_TURN = 2;
 
     /** The summary names so many incidents of workers. The table and the file have all of them. */
     private static final int MOST_REMARKS = 10;
 
     private final Exploration exploration;
+    private final Way way;
     private final Baselines baselines;
     private final Runs runs;
     private final long beginNanos;
-    private final Map<Case, Outcome> outcomes = new LinkedHashMap<>();
-    private final Set<String> symptoms = new HashSet<>();
+    private final Map<Case, CaseResult> results = new LinkedHashMap<>();
+    private final Set<String> signatures = new HashSet<>();
     private final List<OpenRun> open = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
-    private final Map<String, AssertionError> findsOfWorkers = new LinkedHashMap<>();
-    private Way way;
+    private final Map<String, AssertionError> failuresOfWorkers = new LinkedHashMap<>();
+    private Controls controls = new Controls(2, 0);
+    private String firstFailureWithoutFault = "";
     private Duration limit;
     private boolean isStopped;
 
@@ -52,7 +69,7 @@ final class Search {
         for (Case planned : order) {
             awaitRoom();
             // Even a test that is slower than the limit meets one fault.
-            if (isStopped || (isTimeOver() && !(outcomes.isEmpty() && open.isEmpty()))) {
+            if (isStopped || (isTimeOver() && !(results.isEmpty() && open.isEmpty()))) {
                 break;
             }
             if (isNews(planned)) {
@@ -68,16 +85,19 @@ final class Search {
         }
     }
 
-    Outcome outcome(Case planned) {
-        return outcomes.getOrDefault(planned, Outcome.of(Result.NOT_TRIED, ""));
+    CaseResult result(Case planned) {
+        return results.getOrDefault(planned, CaseResult.of(Result.NOT_TRIED, ""));
     }
 
     List<String> remarks() {
-        return remarks;
+        String flaky = "The test has failed in " + controls.failedCount() + " of " + controls.count()
+                + " runs without faults" + firstFailureWithoutFault + ".";
+        return Stream.concat(Stream.of(flaky).filter(any -> controls.failedCount() > 0), remarks.stream())
+                .toList();
     }
 
-    Map<String, AssertionError> findsOfWorkers() {
-        return findsOfWorkers;
+    Map<String, AssertionError> failuresOfWorkers() {
+        return failuresOfWorkers;
     }
 
     private Duration elapsed() {
@@ -90,9 +110,9 @@ final class Search {
 
     /** A fault that has shown a bug at a moment would show it again at other occurrences, and in each pair. */
     private boolean isNews(Case planned) {
-        return outcomes.entrySet().stream()
-                .filter(end -> end.getValue().result() == Result.FOUND
-                        || end.getValue().result() == Result.SAME_FAILURE)
+        return results.entrySet().stream()
+                .filter(end ->
+                        end.getValue().result().isJudged() && end.getValue().result() != Result.PASSED)
                 .map(Map.Entry::getKey)
                 .filter(failed -> failed.aims().size() == 1 && failed.moment().equals(planned.moment()))
                 .noneMatch(failed ->
@@ -100,9 +120,12 @@ final class Search {
     }
 
     private OpenRun begin(Case planned, Way how) {
-        int number = runs.count() + 1;
-        FaultRun run = new FaultRun(planned, Purpose.SEARCH, baselines, new Discovery(number, elapsed(), false));
-        return new OpenRun(planned, number, how, System.nanoTime(), runs.begin(how.runner(), run));
+        return new OpenRun(
+                planned,
+                runs.count() + 1,
+                how,
+                System.nanoTime(),
+                runs.begin(how.runner(), FaultRun.first(planned, baselines)));
     }
 
     /** Judges runs that have ended, until the way has room for one more run. */
@@ -118,115 +141,53 @@ final class Search {
         OpenRun ended =
                 open.stream().filter(each -> each.end().isDone()).findFirst().orElseThrow();
         // Of several cases that show one bug, the report has the first case of the plan, whichever worker was faster.
-        OpenRun next = Runs.await(ended.end()).result() == Result.FOUND ? open.get(0) : ended;
+        OpenRun next = Runs.await(ended.end()).hasPassed() ? ended : open.get(0);
         open.remove(next);
-        Outcome outcome = judge(next);
-        outcomes.put(next.planned(), outcome);
-        isStopped |= outcome.result() == Result.NOT_TRIED
-                || (outcome.result() == Result.FOUND && exploration.spec().endsAtFirstFind());
+        CaseResult result = judge(next);
+        results.put(next.planned(), result);
+        isStopped |= result.result() == Result.NOT_TRIED
+                || (result.result().isFind() && exploration.spec().endsAtFirstFind());
     }
 
-    private Outcome judge(OpenRun run) {
+    private CaseResult judge(OpenRun run) {
         Outcome first = Runs.await(run.end());
-        if (first.incident() == Outcome.Incident.LOST) {
+        if (first.ending() == Ending.LOST) {
             limit = limit.plusNanos(System.nanoTime() - run.beginNanos()); // a worker that hangs costs only its case
-            return lost(run.planned(), first);
         }
-        if (first.incident() == Outcome.Incident.FAILED_OUTSIDE) {
+        if (first.ending() == Ending.FAILED_OUTSIDE && first.report().isEmpty()) {
             remark("In a worker, " + run.planned().name() + " has failed outside of the test method"
                     + Calibration.inBrackets(first) + ", so this case has run again in the test's own JVM.");
-            return judgeInOwnJvm(run.planned());
+            makeRoomForOwnJvm();
+            return judge(begin(run.planned(), new Way(Way.Place.OWN_JVM, exploration.own(), 1)));
         }
-        if (first.result() != Result.FOUND) {
-            return first;
+        if (first.observed().isEmpty()) {
+            return withoutResult(run.planned(), first);
         }
-        if (isStopped) {
-            return Outcome.of(Result.NOT_TRIED, "");
+        if (isStopped && !first.hasPassed()) {
+            return CaseResult.of(Result.NOT_TRIED, "");
         }
-        if (symptoms.contains(first.symptom())) {
-            return Outcome.of(Result.SAME_FAILURE, "");
-        }
-        Outcome last = run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME
-                ? confirmWithSkippedTime(run, first)
-                : repeat(run, Purpose.SHOW, false, first);
-        if (last.result() == Result.FOUND) {
-            symptoms.addAll(List.of(first.symptom(), last.symptom()));
-        }
-        return last;
+        Set<Experiment> variants = Stream.of(Experiment.values())
+                .filter(each -> run.planned().variant(each).isPresent())
+                .collect(Collectors.toSet());
+        return new FurtherRuns(run, first, new Evidence(first.observed().get().observation(), variants, List.of()))
+                .decide();
     }
 
-    private Outcome lost(Case planned, Outcome outcome) {
-        remark("The case " + planned.name() + " has no result, because " + outcome.text() + ".");
-        return outcome;
+    private CaseResult withoutResult(Case planned, Outcome outcome) {
+        outcome.report().ifPresent(defect -> failuresOfWorkers.putIfAbsent(planned.name(), defect));
+        if (outcome.ending() == Ending.LOST) {
+            remark("The case " + planned.name() + " has no result, because " + outcome.text() + ".");
+        } else if (outcome.ending() == Ending.FAILED_OUTSIDE) {
+            remark("The case " + planned.name() + " has no result, because a run has failed outside of the test method"
+                    + Calibration.inBrackets(outcome) + ".");
+        }
+        return CaseResult.of(outcome.hasBegun() ? Result.UNKNOWN : Result.NOT_TRIED, outcome.text());
     }
 
     private void remark(String sentence) {
         if (remarks.size() < MOST_REMARKS) {
             remarks.add(sentence);
         }
-    }
-
-    private Outcome judgeInOwnJvm(Case planned) {
-        makeRoomForOwnJvm();
-        return judge(begin(planned, inOwnJvm()));
-    }
-
-    private Way inOwnJvm() {
-        return new Way(Way.Place.OWN_JVM, exploration.own(), 1);
-    }
-
-    private Outcome confirmWithSkippedTime(OpenRun run, Outcome suspicion) {
-        Outcome confirmed = repeat(run, Purpose.CONFIRM, false, suspicion);
-        if (confirmed.result() != Result.FOUND) {
-            return confirmed;
-        }
-        if (confirmed.report().isEmpty()) {
-            Outcome shown = repeat(run, Purpose.SHOW, true, suspicion);
-            if (shown.result() == Result.NOT_REPEATED && !isTimeOver()) {
-                boolean unusedPasses = stillPassesWithoutFaults(run.way());
-            }
-            return shown;
-        }
-        if (!stillPassesWithoutFaults(run.way())) {
-            return judgeInOwnJvm(run.planned());
-        }
-        findsOfWorkers.put(run.planned().name(), confirmed.report().get());
-        return confirmed;
-    }
-
-    /** The clock of a worker gets further and further ahead, for example of the clock of a database. Leaves the workers if the test notices it. */
-    private boolean stillPassesWithoutFaults(Way how) {
-        Outcome control = runs.execute(how.runner(), QuietRun.probe(""));
-        if (!Calibration.hasPassed(control) && way.place() != Way.Place.OWN_JVM) {
-            awaitOpenRuns();
-            exploration.workers().ifPresent(Workers::discard);
-            way = inOwnJvm();
-            remarks.add(Calibration.remark(
-                    way, "the test has later failed without faults in a worker" + Calibration.inBrackets(control)));
-        }
-        return Calibration.hasPassed(control);
-    }
-
-    /** {@return the outcome of the run in which the failure has come again, or else why it does not count} */
-    private Outcome repeat(OpenRun run, Purpose purpose, boolean isConfirmed, Outcome suspicion) {
-        Duration confirmedAfter = elapsed();
-        if (purpose == Purpose.SHOW) {
-            makeRoomForOwnJvm();
-        }
-        for (int count = 0; count < REPETITIONS && (count == 0 || !isTimeOver()); count++) {
-            Discovery discovery = new Discovery(run.number(), isConfirmed ? confirmedAfter : elapsed(), isConfirmed);
-            Outcome again = runs.execute(
-                    purpose == Purpose.SHOW ? exploration.own() : run.way().runner(),
-                    new FaultRun(run.planned(), purpose, baselines, discovery));
-            if (again.incident() == Outcome.Incident.LOST) {
-                return lost(run.planned(), again);
-            }
-            if (again.result() == Result.FOUND || again.result() == Result.JUDGED_EARLY) {
-                return again;
-            }
-            isStopped |= again.result() == Result.NOT_TRIED;
-        }
-        return Outcome.of(Result.NOT_REPEATED, suspicion.text());
     }
 
     /** No other run must disturb a run whose failure the user sees. */
@@ -239,5 +200,130 @@ final class Search {
 
     private void awaitOpenRuns() {
         open.forEach(run -> Runs.await(run.end()));
+    }
+
+    /** The runs of one case after its first run. */
+    private final class FurtherRuns {
+        private final OpenRun run;
+        private final Case planned;
+        private final Outcome first;
+        private final Observed observed;
+        private Evidence evidence;
+
+        FurtherRuns(OpenRun run, Outcome first, Evidence evidence) {
+            this.run = run;
+            this.planned = run.planned();
+            this.first = first;
+            this.observed = first.observed().orElseThrow();
+            this.evidence = evidence;
+        }
+
+        CaseResult decide() {
+            Decision decision = Judge.suspect(evidence);
+            if (decision == Experiment.SHORTER) {
+                CaseResult shorter =
+                        judge(begin(planned.variant(Experiment.SHORTER).orElseThrow(), run.way()));
+                return shorter.result().isJudged() && shorter.result() != Result.PASSED
+                        ? shorter
+                        : ending(Result.FAULT_LASTED);
+            }
+            if (decision instanceof Experiment experiment) {
+                return execute(experiment).orElseGet(this::decide);
+            }
+            Result suspected = (Result) decision;
+            if (!suspected.isFind()) {
+                return ending(suspected);
+            }
+            if (exploration.spec().accepted().has(exploration.spec().test(), planned)) {
+                return ending(Result.ACCEPTED);
+            }
+            if (signatures.contains(observed.signature())) {
+                return ending(suspected == Result.VIOLATION ? Result.SAME_VIOLATION : Result.SAME_DEADLINE);
+            }
+            awaitOpenRuns();
+            return confirm();
+        }
+
+        private CaseResult ending(Result result) {
+            return new CaseResult(
+                    result,
+                    first.text(),
+                    first.hasPassed() || result == Result.DIVERTED ? observed.notes() : List.of());
+        }
+
+        private CaseResult confirm() {
+            Decision decision = Judge.confirm(evidence, controls, isTimeOver());
+            if (decision instanceof Experiment experiment) {
+                return execute(experiment).orElseGet(this::confirm);
+            }
+            Result result = (Result) decision;
+            return result.isFind() ? show(result) : ending(result);
+        }
+
+        /** {@return the end of the case, if the run has not taken place} */
+        private Optional<CaseResult> execute(Experiment experiment) {
+            CompletableFuture<Outcome> end = runs.begin(
+                    run.way().runner(),
+                    FaultRun.further(planned.variant(experiment).orElse(planned), baselines, experiment));
+            if (experiment == Experiment.REPEAT || experiment == Experiment.WATCHED_REPEAT) {
+                if (run.way().width() == 1) {
+                    Runs.await(end);
+                }
+                IntStream.range(0, CONTROLS_PER_TURN).forEach(count -> control());
+            }
+            Outcome outcome = Runs.await(end);
+            if (outcome.observed().isEmpty()) {
+                return Optional.of(withoutResult(planned, outcome));
+            }
+            evidence = evidence.plus(experiment, outcome.observed().get().observation());
+            return Optional.empty();
+        }
+
+        private void control() {
+            Outcome control = runs.execute(run.way().runner(), QuietRun.control());
+            if (control.hasBegun()) {
+                controls = controls.plus(control.hasPassed());
+            }
+            if (controls.failedCount() == 1 && firstFailureWithoutFault.isEmpty()) {
+                firstFailureWithoutFault = Calibration.inBrackets(control);
+            }
+        }
+
+        private CaseResult show(Result result) {
+            ExplorationSpec spec = exploration.spec();
+            boolean failsTest = spec.failures().has(result);
+            boolean isTooLong = run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME
+                    && observed.time().compareTo(LONGEST_SHOWN) > 0;
+            String when =
+                    "run " + run.number() + ", and confirmed after " + elapsed().toSeconds() + " s";
+            Showing showing = new Showing(
+                    result, evidence, when, spec.accepted().hint(spec.test(), planned), failsTest, isTooLong);
+            boolean isInOwnJvm = failsTest && !isTooLong;
+            if (isInOwnJvm) {
+                makeRoomForOwnJvm();
+            }
+            int tries = SHOWING_TRIES
+                    * evidence.repeats().size()
+                    / Judge.failedRepeats(evidence).size();
+            for (int count = 0; count < tries; count++) {
+                Outcome shown = runs.execute(
+                        isInOwnJvm ? exploration.own() : run.way().runner(),
+                        FaultRun.showing(planned, baselines, showing));
+                if (shown.isReported() || shown.ending() == Ending.WARNED) {
+                    shown.report().ifPresent(report -> failuresOfWorkers.put(planned.name(), report));
+                    signatures.add(observed.signature());
+                    shown.observed().map(Observed::signature).ifPresent(signatures::add);
+                    return CaseResult.of(
+                            result,
+                            failsTest
+                                    ? shown.text().lines().findFirst().orElse("")
+                                    : shown.text().strip());
+                }
+                if (!shown.hasBegun() || shown.ending() == Ending.LOST) {
+                    return withoutResult(planned, shown);
+                }
+            }
+            return ending(Result.NOT_IN_REAL_TIME);
+        }
     }
 }

@@ -1,10 +1,13 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -14,56 +17,144 @@ import java.util.stream.Collectors;
  *
  * @param obstacle why the test was not explored; empty if it was
  * @param remarks one sentence each, such as why the runs have followed one another
+ * @param untriedKinds the kinds of faults that the test gives no chance, each with its reason
+ * @param isBySwitch whether the switch has explored the test, which has not asked for it
  */
 public record Summary(
-        String test, Shard shard, int runCount, Duration time, List<Row> rows, String obstacle, List<String> remarks) {
+        String test,
+        Shard shard,
+        int runCount,
+        Duration time,
+        List<Row> rows,
+        String obstacle,
+        List<String> remarks,
+        List<String> untriedKinds,
+        boolean isBySwitch) {
+
+    private static final int MOST_NOTES = 10;
 
     /**
      * One case with its result.
      *
-     * @param failure the first line of the failure, or empty
+     * @param failure as in {@link CaseResult}, like the notes
      * @param triedAgo for a case that was not tried, how many explorations ago it was tried last; otherwise 0
      */
-    record Row(String name, List<ArmedFault.Aim> aims, Result result, String failure, int triedAgo) {
+    record Row(
+            String name, List<ArmedFault.Aim> aims, Result result, String failure, List<String> notes, int triedAgo) {
 
         String moment() {
             return aims.get(0).moment();
         }
     }
 
-    /** {@return whether the exploration has found a bug} */
-    public boolean hasFinds() {
-        return rows.stream().anyMatch(row -> row.result() == Result.FOUND);
+    /** {@return whether the exploration has found a bug that fails a build} */
+    public boolean hasFinds(Failures failures) {
+        return rows.stream().anyMatch(row -> row.result().isFind() && failures.has(row.result()));
     }
 
-    /** {@return the numbers of the results, the finds, and a table of all moments and faults} */
-    public String text() {
-        String title = "Exploration of " + test + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ": ";
-        if (!obstacle.isEmpty()) {
-            return title + "not explored, because " + obstacle + "\n";
+    /** {@return why the exploration fails a build although it has no such find} One shard may lack a judged case, because {@code merge} sees all of them. */
+    public Optional<String> complaint(Failures failures) {
+        if (!obstacle.isEmpty() || hasFinds(failures)) {
+            return Optional.empty();
         }
-        StringBuilder text = new StringBuilder(
-                title + rows.size() + " cases, " + runCount + " runs in " + time.toSeconds() + " s\n");
-        byResult(rows).forEach((result, some) -> text.append("  " + some.size() + " " + result.words + "\n"));
+        if (isWithoutResult() && !isBySwitch && shard.equals(Shard.WHOLE)) {
+            return Optional.of(title() + whyWithoutResult());
+        }
+        if (failures.hasNotes() && !notes().isEmpty()) {
+            return Optional.of(title() + "the settings let notes fail the build.\n" + String.join("\n", notes()));
+        }
+        List<Row> unknown = rows.stream()
+                .filter(row -> row.result().category() == Result.Category.UNKNOWN && failures.has(row.result()))
+                .toList();
+        return Optional.of(title() + "the settings let unknown results fail the build: " + counts(unknown) + ".")
+                .filter(any -> !unknown.isEmpty());
+    }
+
+    /** {@return whether the exploration has proved nothing} */
+    public boolean isWithoutResult() {
+        return rows.stream().noneMatch(row -> row.result().isJudged());
+    }
+
+    private String whyWithoutResult() {
+        if (rows.stream().allMatch(row -> row.result() == Result.SPARED)) {
+            return "no case could be judged, because none is left (expected: an application that sends requests of its own, and an except that does not leave out everything).";
+        }
+        boolean isUnreached = rows.stream().anyMatch(row -> row.result() == Result.NOT_REACHED);
+        return "no case could be judged: " + counts(rows) + "."
+                + (isUnreached
+                        ? " If a table or a file survives a run, later runs can skip their work (expected: a @BeforeEach method that resets it)."
+                        : "");
+    }
+
+    private static String counts(List<Row> some) {
+        return byResult(some).entrySet().stream()
+                .map(each -> each.getKey().words() + " (" + each.getValue().size() + ")")
+                .collect(Collectors.joining("; "));
+    }
+
+    /** {@return one line for each note; notes that differ only in their numbers are one note} */
+    private List<String> notes() {
+        Map<String, String> lines = new LinkedHashMap<>();
+        rows.forEach(row -> row.notes()
+                .forEach(note -> lines.putIfAbsent(
+                        note.replaceAll("\\d+( times)?|once|s\\b", ""),
+                        "Note: after " + row.name() + ", " + note + ".")));
+        return List.copyOf(lines.values());
+    }
+
+    private String title() {
+        return "Exploration of " + test + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ": ";
+    }
+
+    private String firstLine() {
+        long acceptedCount = count(Result.Category.ACCEPTED);
+        return title() + number(rows.size(), "case") + " in " + time.toSeconds() + " s: "
+                + count(Result.Category.PASSED) + " passed, "
+                + number(count(Result.Category.VIOLATION), "violation") + ", "
+                + number(count(Result.Category.DEADLINE), "deadline") + ", "
+                + (acceptedCount == 0 ? "" : acceptedCount + " accepted, ")
+                + count(Result.Category.UNKNOWN) + " unknown, " + count(Result.Category.NOT_TRIED) + " not tried. "
+                + number(notes().size(), "note") + "."
+                + (untriedKinds.isEmpty() ? "" : " Not tried at all: " + String.join("; ", untriedKinds) + ".");
+    }
+
+    private long count(Result.Category category) {
+        return rows.stream().filter(row -> row.result().category() == category).count();
+    }
+
+    private static String number(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** {@return the numbers of the results, the finds, the notes, and a table of all moments and faults} */
+    public String text() {
+        if (!obstacle.isEmpty()) {
+            return title() + "not explored, because " + obstacle + "\n";
+        }
+        List<String> lines = new ArrayList<>(List.of(firstLine()));
+        byResult(rows).forEach((result, some) -> {
+            if (result.category() == Result.Category.UNKNOWN) {
+                lines.add("  " + some.size() + " unknown: " + result.words());
+            }
+        });
+        if (isWithoutResult()) {
+            lines.add("This exploration proves nothing, because no case could be judged.");
+        }
         long earlierCount = rows.stream().filter(row -> row.triedAgo() > 0).count();
         if (earlierCount > 0) {
-            text.append("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.\n");
+            lines.add("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.");
         }
-        remarks.forEach(remark -> text.append(remark + "\n"));
-        if (rows.stream().anyMatch(row -> row.result() == Result.JUDGED_EARLY)) {
-            text.append("Hint: with waits of 15 seconds or more, the test can judge more cases.\n");
-        }
-        rows.stream()
-                .filter(row -> row.result() == Result.FOUND)
-                .forEach(row -> text.append("Find: " + row.failure() + "\n"));
+        lines.addAll(remarks);
+        rows.stream().filter(row -> row.result().isFind()).forEach(row -> lines.add("Find: " + row.failure()));
+        lines.addAll(notes().stream().limit(MOST_NOTES).toList());
         rows.stream()
                 .collect(Collectors.groupingBy(Row::moment, LinkedHashMap::new, Collectors.toList()))
                 .forEach((moment, ofMoment) -> {
-                    text.append(moment + "\n");
+                    lines.add(moment);
                     byResult(ofMoment)
-                            .forEach((result, some) -> text.append("  " + result.words + ": " + faults(some) + "\n"));
+                            .forEach((result, some) -> lines.add("  " + result.words() + ": " + faults(some)));
                 });
-        return text.toString();
+        return String.join("\n", lines) + "\n";
     }
 
     private static Map<Result, List<Row>> byResult(List<Row> some) {

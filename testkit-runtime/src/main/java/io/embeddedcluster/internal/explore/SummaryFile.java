@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.embeddedcluster.internal.config.SavedText;
+import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.IOException;
 import java.io.Reader;
@@ -42,10 +43,10 @@ public final class SummaryFile {
         if (!summary.obstacle().isEmpty()) {
             all.addProperty("obstacle", summary.obstacle());
         }
-        if (!summary.remarks().isEmpty()) {
-            JsonArray remarks = new JsonArray();
-            summary.remarks().forEach(remarks::add);
-            all.add("remarks", remarks);
+        addTexts(all, "remarks", summary.remarks());
+        addTexts(all, "untriedKinds", summary.untriedKinds());
+        if (summary.isBySwitch()) {
+            all.addProperty("bySwitch", true);
         }
         JsonArray cases = new JsonArray();
         summary.rows().forEach(row -> cases.add(json(row)));
@@ -55,6 +56,49 @@ public final class SummaryFile {
                         .disableHtmlEscaping()
                         .create()
                         .toJson(all) + "\n";
+    }
+
+    private static void addTexts(JsonObject json, String name, List<String> texts) {
+        if (!texts.isEmpty()) {
+            JsonArray array = new JsonArray();
+            texts.forEach(array::add);
+            json.add(name, array);
+        }
+    }
+
+    private static List<String> texts(JsonObject json, String name) {
+        return json.has(name)
+                ? elements(json, name).map(JsonElement::getAsString).toList()
+                : List.of();
+    }
+
+    /** {@return the value of the field {@code result}, which has only the ten names that the first readers of this version know} */
+    private static String firstName(Result result) {
+        return switch (result) {
+            case VIOLATION, DEADLINE -> "FOUND";
+            case SAME_VIOLATION, SAME_DEADLINE, ACCEPTED -> "SAME_FAILURE";
+            case NOT_REPEATED, FLAKY, NOT_IN_REAL_TIME -> "NOT_REPEATED";
+            case REACHED_THE_TEST, NO_WITNESS -> "REACHED_THE_TEST";
+            case JUDGED_EARLY, FAULT_LASTED -> "JUDGED_EARLY";
+            case NOT_REACHED, NO_TARGET -> "NOT_REACHED";
+            case UNKNOWN, DIVERTED, CUT_SHORT -> "UNKNOWN";
+            case PASSED, NOT_TRIED, SPARED -> result.name();
+        };
+    }
+
+    /** A file of an earlier release has no reason, and a later release can have new reasons. */
+    private static Result result(JsonObject json) {
+        String first = field(json, "result").getAsString();
+        String reason = json.has("reason") ? field(json, "reason").getAsString() : first;
+        List<Result> possible = Stream.of(Result.values())
+                .filter(result -> firstName(result).equals(first))
+                .toList();
+        return Stream.of(reason, first)
+                .flatMap(
+                        name -> possible.stream().filter(result -> result.name().equals(name)))
+                .findFirst()
+                .or(() -> possible.stream().findFirst())
+                .orElseThrow(() -> new IllegalArgumentException("the result " + first + " is unknown"));
     }
 
     private static JsonObject json(Summary.Row row) {
@@ -69,8 +113,11 @@ public final class SummaryFile {
             faults.add(fault);
         }
         json.add("faults", faults);
-        json.addProperty("result", row.result().name());
+        json.addProperty("result", firstName(row.result()));
         json.addProperty("failure", row.failure());
+        json.addProperty("class", row.result().category().name());
+        json.addProperty("reason", row.result().name());
+        addTexts(json, "notes", row.notes());
         if (row.triedAgo() > 0) {
             json.addProperty("triedAgo", row.triedAgo());
         }
@@ -97,11 +144,9 @@ public final class SummaryFile {
                     Duration.ofMillis(field(all, "millis").getAsLong()),
                     objects(all, "cases").map(SummaryFile::row).toList(),
                     all.has("obstacle") ? field(all, "obstacle").getAsString() : "",
-                    all.has("remarks")
-                            ? elements(all, "remarks")
-                                    .map(JsonElement::getAsString)
-                                    .toList()
-                            : List.of());
+                    texts(all, "remarks"),
+                    texts(all, "untriedKinds"),
+                    all.has("bySwitch") && field(all, "bySwitch").getAsBoolean());
         } catch (JsonParseException
                 | IllegalArgumentException
                 | IllegalStateException
@@ -130,8 +175,9 @@ public final class SummaryFile {
         return new Summary.Row(
                 field(json, "name").getAsString(),
                 aims,
-                Result.valueOf(field(json, "result").getAsString()),
+                result(json),
                 field(json, "failure").getAsString(),
+                texts(json, "notes"),
                 json.has("triedAgo") ? field(json, "triedAgo").getAsInt() : 0);
     }
 

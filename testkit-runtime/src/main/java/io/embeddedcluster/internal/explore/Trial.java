@@ -21,6 +21,21 @@ public interface Trial {
      */
     void proceed() throws Throwable;
 
+    /** {@return whether the application is known to live on after the test method} */
+    default boolean keepsApplication() {
+        return !world().moments().applications().isEmpty();
+    }
+
+    /** {@return false if no client can outlive the test} */
+    default boolean mayLeaveClients() {
+        return true;
+    }
+
+    /** {@return whether a class with this name is the test itself} */
+    default boolean isClassOfTest(String name) {
+        return false;
+    }
+
     /** {@return the name of the first anomaly, if a check has failed} */
     static Optional<String> anomalyOf(Throwable failure) {
         return failure instanceof CheckFailedError check

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.ref.WeakReference;
 import java.util.Collections;

@@ -79,6 +79,8 @@ public final class ConfigurationParameters {
                 EXPLORE,
                 ExplorationSpec.SECONDS,
                 ExplorationSpec.SHARD,
+                ExplorationSpec.EXCEPT,
+                ExplorationSpec.FAIL,
                 WorkerSettings.WORKERS,
                 WorkerSettings.TIME));
         numbers.forEach(number -> names.add(prefix + number));

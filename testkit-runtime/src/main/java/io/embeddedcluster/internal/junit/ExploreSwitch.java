@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -152,16 +153,25 @@ final class ExploreSwitch {
             emptyStaticFields();
         }
         List<AssertionError> finds = new ArrayList<>();
+        List<String> withoutResult = new ArrayList<>();
         for (Candidate candidate : all) {
             ExplorationSpec spec = candidate.exploration().spec();
             Explored explored = candidate
                     .obstacle()
                     .map(reason -> Explored.notAtAll(spec, reason))
                     .orElseGet(() -> explore(candidate, finds));
-            candidate.exploration().publish(explored, outermost);
+            Explored marked = candidate.isDemanded() ? explored : explored.bySwitch();
+            candidate.exploration().publish(marked, outermost);
+            marked.summary().complaint(spec.failures()).map(AssertionError::new).ifPresent(finds::add);
+            if (marked.summary().isWithoutResult() && !candidate.isDemanded()) {
+                withoutResult.add(spec.test());
+            }
             if (candidate.isDemanded() && !explored.summary().obstacle().isEmpty()) {
                 finds.add(new AssertionError(explored.summary().text().strip()));
             }
+        }
+        if (!withoutResult.isEmpty()) {
+            System.out.println("The switch has judged no case of these tests: " + String.join(", ", withoutResult));
         }
         if (!finds.isEmpty()) {
             finds.stream().skip(1).forEach(finds.get(0)::addSuppressed);
@@ -189,7 +199,7 @@ final class ExploreSwitch {
         }
         Stream.concat(
                         runs.stream().flatMap(run -> run.find().stream()),
-                        explored.stream().flatMap(result -> result.findsOfWorkers().values().stream()))
+                        explored.stream().flatMap(result -> result.failuresOfWorkers().values().stream()))
                 .forEach(find -> {
                     find.addSuppressed(new Note("The exploration of " + spec.test() + " has found this failure."));
                     finds.add(find);
@@ -201,12 +211,17 @@ final class ExploreSwitch {
     private static CompletableFuture<Outcome> execute(Candidate candidate, Run run, long seed, List<NestedRun> runs) {
         ExtensionContext test = candidate.exploration().test();
         candidate.fresh().replaceClustersOfOwner(seed);
-        QuietConsole.unlessFailed(test, () -> {
+        BooleanSupplier execution = () -> {
             NestedRun nested =
                     NestedRun.execute(run, test.getUniqueId(), seed, test::getConfigurationParameter, () -> {});
             runs.add(nested);
             return nested.find().isPresent() || nested.otherFailure().isPresent();
-        });
+        };
+        if (run.showsFind()) {
+            boolean unusedHasFailed = execution.getAsBoolean();
+        } else {
+            QuietConsole.unlessFailed(test, execution);
+        }
         return CompletableFuture.completedFuture(run.outcome());
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.Explored;
+import io.embeddedcluster.internal.explore.Failures;
 import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.QuietRun;
 import io.embeddedcluster.internal.explore.Run;
@@ -23,6 +24,8 @@ public abstract class ExploreTemplate implements FaultTemplate {
 
     /** A test that needs more time than this without faults does not run in real time once more. */
     private static final Duration LONGEST_ORDINARY_RUN = Duration.ofSeconds(10);
+
+    private static final String IN_WORKER = ", in a worker";
 
     /** The attributes of the annotation, which explains them. */
     public record Attributes(int seconds, long seed, List<String> except) {}
@@ -119,17 +122,22 @@ public abstract class ExploreTemplate implements FaultTemplate {
 
         /** JUnit needs at least one invocation. So a test that has only run in workers runs once as an ordinary test. */
         private void report(JunitExploration exploration, Explored explored) {
-            explored.findsOfWorkers()
-                    .forEach((name, find) -> executeQuietly(new ReportingInvocation(name, Optional.of(find))));
+            explored.failuresOfWorkers()
+                    .forEach((name, find) ->
+                            executeQuietly(new ReportingInvocation(name + IN_WORKER, Optional.of(find))));
+            Failures failures = exploration.spec().failures();
+            Optional<String> complaint = explored.summary().complaint(failures);
             explored.timeInWorker()
-                    .filter(any -> !explored.summary().hasFinds())
+                    .filter(any -> !explored.summary().hasFinds(failures) && complaint.isEmpty())
                     .ifPresent(time -> {
                         runs.beginRun(exploration.spec().seed());
                         executeQuietly(
                                 time.compareTo(LONGEST_ORDINARY_RUN) > 0
-                                        ? new ReportingInvocation(QuietRun.NAME, Optional.empty())
+                                        ? new ReportingInvocation(QuietRun.NAME + IN_WORKER, Optional.empty())
                                         : new WatchedInvocation(QuietRun.NAME));
                     });
+            complaint.ifPresent(
+                    text -> executeQuietly(new ReportingInvocation("summary", Optional.of(new AssertionError(text)))));
             exploration.publish(explored, runs.template());
         }
 

@@ -1,12 +1,14 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -19,7 +21,10 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  * does not pass those of constructors, of {@code @TestFactory} methods and of dynamic tests, so this class intercepts these calls.
  */
 abstract class FailureReports
-        implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler, InvocationInterceptor {
+        implements TestExecutionExceptionHandler,
+                AfterTestExecutionCallback,
+                LifecycleMethodExecutionExceptionHandler,
+                InvocationInterceptor {
 
     final ClusterSystem<?, ?> system;
 
@@ -29,7 +34,34 @@ abstract class FailureReports
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw withCluster(context, failure);
+        Optional<Run> run = JunitTrial.takeRun(context);
+        throw (run.isEmpty()
+                        ? Optional.of(withCluster(context, failure))
+                        : finish(run.get(), context, Optional.of(failure)))
+                .orElse(failure);
+    }
+
+    /** The run of an exploration can fail although its test method has passed. */
+    @Override
+    public void afterTestExecution(ExtensionContext context) throws Exception {
+        Optional<Throwable> failure =
+                JunitTrial.takeRun(context).flatMap(run -> finish(run, context, context.getExecutionException()));
+        if (failure.isPresent()) {
+            if (failure.get() instanceof Error error) {
+                throw error;
+            }
+            throw (Exception) failure.get();
+        }
+    }
+
+    private static Optional<Throwable> finish(Run run, ExtensionContext context, Optional<Throwable> failure) {
+        try {
+            JunitTrial.finish(run, context, failure);
+            return Optional.empty();
+        } catch (Throwable thrown) {
+            NestedRun.of(context).ifPresent(nested -> nested.hasEndedWith(thrown));
+            return Optional.of(withCluster(context, thrown));
+        }
     }
 
     @Override

@@ -1,12 +1,16 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.AcceptedFinds;
 import io.embeddedcluster.internal.explore.EarlierResults;
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.ResultFiles;
 import io.embeddedcluster.internal.explore.Runner;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,8 +28,17 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
                         : setting(test, key),
                 attributes.seed(),
                 attributes.except(),
-                parallelism);
+                parallelism,
+                acceptedFinds(test));
         return new JunitExploration(test, spec, WorkerSettings.of(key -> setting(test, key)));
+    }
+
+    private static AcceptedFinds acceptedFinds(ExtensionContext test) {
+        try (InputStream file = test.getRequiredTestClass().getResourceAsStream("/" + AcceptedFinds.NAME)) {
+            return file == null ? AcceptedFinds.NONE : AcceptedFinds.read(AcceptedFinds.NONE.file(), file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static Optional<String> setting(ExtensionContext context, String name) {

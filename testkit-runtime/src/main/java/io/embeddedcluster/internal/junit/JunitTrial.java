@@ -4,22 +4,40 @@ import io.embeddedcluster.internal.explore.Dismissal;
 import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.explore.Trial;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
 import org.opentest4j.TestAbortedException;
 
 /** One invocation of a test method, as an exploration sees it. */
 record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Trial {
 
-    /** Lets a run execute the test. JUnit reports a dismissed run as aborted. */
-    void execute(Run run) throws Throwable {
+    private static final Namespace NAMESPACE = Namespace.create(JunitTrial.class);
+
+    /** Lets a run execute the test method. {@link #finish} must follow. */
+    void begin(Run run) throws Throwable {
+        context.getStore(NAMESPACE).put(Run.class, run);
+        run.begin(this);
+    }
+
+    /** {@return the run that has executed the method of this test, only for the first caller} */
+    static Optional<Run> takeRun(ExtensionContext context) {
+        return Optional.ofNullable(context.getStore(NAMESPACE).remove(Run.class, Run.class));
+    }
+
+    /** Ends a run after all interceptors, so a {@code @Timeout} counts only the test's own time. JUnit reports a dismissed run as aborted. */
+    static void finish(Run run, ExtensionContext context, Optional<Throwable> failure) throws Throwable {
         try {
-            run.execute(this);
-        } catch (Throwable failure) {
+            run.finish(failure.map(thrown -> thrown instanceof TestAbortedException
+                    ? new Dismissal(String.valueOf(thrown.getMessage()))
+                    : thrown));
+        } catch (Throwable thrown) {
             if (run.hasFaults()) {
                 ClusterAtFailure.keepException(context);
             }
-            throw forJunit(failure);
+            throw forJunit(thrown);
         }
     }
 
@@ -39,11 +57,22 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
 
     @Override
     public void proceed() throws Throwable {
-        try {
-            test.proceed();
-        } catch (TestAbortedException aborted) {
-            throw new Dismissal(String.valueOf(aborted.getMessage()));
-        }
+        test.proceed();
+    }
+
+    /** An application context closes only after the test. */
+    @Override
+    public boolean keepsApplication() {
+        return Trial.super.keepsApplication()
+                || TestWorlds.declarations(context).stream()
+                        .anyMatch(declaration -> declaration.otherOwner().isPresent());
+    }
+
+    @Override
+    public boolean isClassOfTest(String name) {
+        return Stream.<Class<?>>iterate(
+                        context.getRequiredTestClass(), type -> type != Object.class, Class::getSuperclass)
+                .anyMatch(type -> type.getName().equals(name));
     }
 
     @Override

@@ -84,12 +84,12 @@ final class NestedRun {
             return;
         }
         beforeTest.run();
-        try {
-            new JunitTrial(test, context).execute(run);
-        } catch (Throwable failure) {
-            ofRun = Optional.of(failure);
-            throw failure;
-        }
+        new JunitTrial(test, context).begin(run);
+    }
+
+    /** Takes note of the exception with which the run has ended. */
+    void hasEndedWith(Throwable failure) {
+        ofRun = Optional.of(failure);
     }
 
     /** {@return the exception with which this run must end after an {@code @AfterEach} method has failed} */

@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Gives JUnit the result of a run that a worker has executed, and that would take too long in real time. It calls no method of the test. */
+/** Gives JUnit a result that no run in this JVM has: of a worker, or of the whole exploration. It calls no method of the test. */
 final class ReportingInvocation extends WatchedInvocation {
 
     private final Optional<Throwable> find;
 
     ReportingInvocation(String name, Optional<Throwable> find) {
-        super(name + ", in a worker");
+        super(name);
         this.find = find;
     }
 
@@ -27,6 +27,7 @@ final class ReportingInvocation extends WatchedInvocation {
             throws Throwable {
         test.skip();
         if (find.isPresent()) {
+            ClusterAtFailure.keepException(context);
             throw find.get();
         }
     }

@@ -42,7 +42,7 @@ final class RunInvocation extends WatchedInvocation implements LifecycleMethodEx
             Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
         beforeTest.run();
-        new JunitTrial(test, context).execute(run);
+        new JunitTrial(test, context).begin(run);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.QuietRun;
@@ -11,6 +12,7 @@ import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +33,8 @@ final class WorkerMain {
 
     /** Skipped time is cheap. So a run gets this multiple of its limit on the worker's clock. */
     private static final int SKIPPED_PER_REAL_TIME = 5;
+
+    private static final int MOST_CAUSES = 5;
 
     private static @Nullable WorkerMain running;
 
@@ -143,9 +147,22 @@ final class WorkerMain {
         } else if (otherFailure.isPresent() || !outcome.hasBegun()) {
             outcome = Outcome.failedOutside(
                     otherFailure.map(QuietRun::causeInOneLine).orElse("the test does not run"));
+            Optional<Throwable> defect = otherFailure.flatMap(WorkerMain::defectIn);
+            if (defect.isPresent()) {
+                outcome = outcome.withReport(portable(defect.get()));
+            }
         }
         answer(new WorkerOrders.Executed(
                 outcome, SkippedTime.takeObstacle(), SkippedTime.takeUseOfOtherProcess(), leftovers.spoilWorker()));
+    }
+
+    /** JUnit wraps the failure of a resource that it closes, or adds it to an earlier failure. */
+    private static Optional<Throwable> defectIn(Throwable failure) {
+        return Stream.concat(Stream.of(failure), Stream.of(failure.getSuppressed()))
+                .flatMap(each -> Stream.iterate(each, Objects::nonNull, Throwable::getCause)
+                        .limit(MOST_CAUSES))
+                .filter(DefectException.class::isInstance)
+                .findFirst();
     }
 
     private void answer(Serializable answer) {

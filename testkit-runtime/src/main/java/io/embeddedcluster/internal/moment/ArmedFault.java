@@ -2,12 +2,12 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.internal.journal.Wakeups;
@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,11 +35,10 @@ import org.jspecify.annotations.Nullable;
 public final class ArmedFault implements Moments.Listener {
 
     private static final Duration ACTION_LIMIT = Duration.ofMinutes(2);
-    private static final Duration BETWEEN_CHECKS = Duration.ofMillis(100);
+    private static final Duration BETWEEN_CHECKS = Duration.ofMillis(250);
 
     private final Moments moments;
     private final Aim aim;
-    private final Predicate<ArmedFault> hasWaitedEnough;
     private final Map<ClusterParts, List<FaultType>> ofRequests = new ConcurrentHashMap<>();
     private final List<FaultType> ofEffects;
     private final @Nullable ThreadGroup group = Thread.currentThread().getThreadGroup();
@@ -49,13 +47,11 @@ public final class ArmedFault implements Moments.Listener {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile @Nullable Hit hit;
-    private volatile OptionalLong overNanos = OptionalLong.empty();
-
-    /** When a client that the fault has cut off has connected again at the latest; set before {@link #overNanos}. */
-    private volatile long reconnectedNanos;
-
-    private volatile boolean wasJudgedEarly;
-    private volatile boolean isJudging;
+    private volatile boolean isArmed = true;
+    private volatile boolean hadTarget = true;
+    private volatile boolean wasCutShort;
+    private volatile OptionalLong recoveredNanos = OptionalLong.empty();
+    private volatile boolean wasCheckedEarly;
     private volatile @Nullable RuntimeException problem;
 
     /**
@@ -89,15 +85,10 @@ public final class ArmedFault implements Moments.Listener {
         }
     }
 
-    /**
-     * Prepares a fault.
-     *
-     * @param hasWaitedEnough whether a check gives up a missing effect, after the {@link #stall} so far
-     */
-    public ArmedFault(Moments moments, Aim aim, Predicate<ArmedFault> hasWaitedEnough) {
+    /** Prepares a fault. */
+    public ArmedFault(Moments moments, Aim aim) {
         this.moments = moments;
         this.aim = aim;
-        this.hasWaitedEnough = hasWaitedEnough;
         this.ofEffects = FaultCatalog.ofEffects(moments.members());
         moments.members().forEach(member -> ofRequests.put(member, FaultCatalog.ofRequests(member)));
     }
@@ -130,75 +121,39 @@ public final class ArmedFault implements Moments.Listener {
                 }));
     }
 
-    /** {@return what has happened, in one sentence; empty if the moment has not come} */
-    public Optional<String> story() {
-        return hit().map(Hit::story);
-    }
-
-    /** {@return when the fault has come, on the clock of the world} The fault must have come. */
-    public long firedMicros() {
-        return hit().orElseThrow().micros();
-    }
-
-    /** {@return whether the fault has lost a write that the test method itself has made} */
-    public boolean hasHitTheTest() {
-        return hit().filter(Hit::isOfTheTest).isPresent();
-    }
-
-    /** {@return whether the fault has lasted at least this long, and had not been over for the aftermath at a time of {@link System#nanoTime}} */
-    public boolean overshadows(long nanos, Duration leastLength, Duration aftermath) {
-        long endNanos = overNanos.isEmpty() ? System.nanoTime() : Math.max(overNanos.getAsLong(), reconnectedNanos);
-        return endNanos - hit().orElseThrow().nanos() >= leastLength.toNanos()
-                && nanos - endNanos < aftermath.toNanos();
-    }
-
-    /** {@return whether the fault has withheld the answer to a request about this subject} */
-    public boolean isAbout(String subject) {
-        return hit().filter(Hit::isAnswerWithheld).stream()
-                .flatMap(known -> known.occurrence().subjects().stream())
-                .anyMatch(known -> known.name().equals(subject));
-    }
-
-    Aim aim() {
-        return aim;
+    /** From now on, the fault does not come any more. A fault that has come goes on. */
+    public void disarm() {
+        isArmed = false;
     }
 
     /** {@return the occurrence at which the fault has come} */
-    Optional<Hit> hit() {
+    public Optional<Hit> hit() {
         return Optional.ofNullable(hit);
     }
 
-    /** {@return whether the fault has begun, and the servers and their clients have not recovered yet} */
-    public boolean isLasting() {
-        return hit != null && overNanos.isEmpty();
+    /** {@return false if the fault has come, and has found nothing to act on} */
+    public boolean hadTarget() {
+        return hadTarget;
     }
 
-    /** {@return whether a check of effects began while the fault lasted} */
-    public boolean wasJudgedEarly() {
-        return wasJudgedEarly;
+    /** {@return whether the end of the test has ended the fault early} The fault must be closed. */
+    public boolean wasCutShort() {
+        return wasCutShort;
     }
 
-    /** {@return how long the application has made no progress since the recovery; zero before the recovery} */
-    public Duration silence() {
-        OptionalLong over = overNanos;
-        return over.isEmpty()
-                ? Duration.ZERO
-                : Collections.min(
-                        List.of(moments.sinceProgress(), Duration.ofNanos(System.nanoTime() - over.getAsLong())));
+    /** {@return when the servers had recovered, as {@link System#nanoTime} has it; empty until then} */
+    public OptionalLong recoveredNanos() {
+        return recoveredNanos;
     }
 
-    /** {@return the part of the {@link #silence} in which no client can still be waiting to connect again} */
-    public Duration stall() {
-        Duration silence = silence();
-        return silence.isZero()
-                ? silence
-                : Collections.min(
-                        List.of(silence, Duration.ofNanos(Math.max(0, System.nanoTime() - reconnectedNanos))));
+    /** {@return whether a check of effects began after the fault, and before the clients were back} */
+    public boolean wasCheckedEarly() {
+        return wasCheckedEarly;
     }
 
     @Override
     public Optional<Verdict> at(Occurrence occurrence) {
-        if (hit != null || !occurrence.isOf(aim.moment())) {
+        if (hit != null || !isArmed || !occurrence.isOf(aim.moment())) {
             return Optional.empty();
         }
         Optional<FaultType> found = occurrence
@@ -227,7 +182,7 @@ public final class ArmedFault implements Moments.Listener {
             return false;
         }
         Hit now = Hit.now(faultType, occurrence, aim.call(), moments, test);
-        reconnectedNanos = now.nanos();
+
         hit = now;
         occurrence.member().engine().record("fault-fired", now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.
@@ -240,25 +195,44 @@ public final class ArmedFault implements Moments.Listener {
     private void act(FaultType faultType, HeldMoment held) {
         try {
             boolean needsRecovery = !faultType.traits().contains(FaultType.Trait.LEAVES_NO_TRACE);
-            int population = needsRecovery ? held.population() : 0;
+            int population = needsRecovery ? moments.population() : 0;
             faultType.action().ifPresent(action -> action.accept(held));
-            reconnectedNanos = System.nanoTime()
-                    + (faultType.traits().contains(FaultType.Trait.NEEDS_NO_RECONNECT)
-                            ? 0
-                            : moments.reconnectPause().toNanos());
+            hadTarget = held.hasTarget();
+            wasCutShort = held.wasCutShort();
             if (needsRecovery) {
                 held.release();
-                held.awaitRecovery(population);
+                held.awaitRecovery();
             }
             held.awaitLaggingClients();
+            held.release();
+            recoveredNanos = OptionalLong.of(System.nanoTime());
+            if (needsRecovery) {
+                held.awaitClients(population);
+            }
         } catch (RuntimeException e) {
             problem = new IllegalStateException(aim + " has failed: " + e.getMessage(), e);
         } finally {
-            overNanos = OptionalLong.of(System.nanoTime());
             held.release();
             ended.countDown();
             Wakeups.raise();
         }
+    }
+
+    /** Waits until the fault is over, the clients are back, and the application is quiet. It does nothing before the fault. */
+    public void awaitRest() {
+        if (hit != null) {
+            Polling.awaitOpen("the fault is over", ACTION_LIMIT, ended);
+            long endNanos = System.nanoTime();
+            Polling.awaitCountdown(
+                    "the application is quiet",
+                    HeldMoment.QUIET_LIMIT,
+                    () -> HeldMoment.QUIET.minus(
+                            Collections.min(List.of(moments.sinceProgress(), since(recoveredNanos.orElse(endNanos))))));
+        }
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
     /** A test usually waits for a number of effects. After a fault, repeated effects can reach this number early, or can still come. */
@@ -267,32 +241,17 @@ public final class ArmedFault implements Moments.Listener {
         if (hit == null) {
             return check.get();
         }
-        if (isLasting()) {
-            wasJudgedEarly = true;
+        if (ended.getCount() > 0) {
+            wasCheckedEarly = true;
         }
-        isJudging = true;
-        try {
-            return judgeAfterRecovery(check);
-        } finally {
-            isJudging = false;
-        }
-    }
-
-    /** {@return whether a check of effects waits at present} */
-    public boolean isJudging() {
-        return isJudging;
-    }
-
-    private List<Finding> judgeAfterRecovery(Supplier<List<Finding>> check) {
-        Polling.awaitOpen("the fault is over", ACTION_LIMIT, ended);
-        Polling.awaitCountdown("the application is quiet", HeldMoment.QUIET_LIMIT, () -> HeldMoment.QUIET.minus(silence()));
+        awaitRest();
+        long beginNanos = recoveredNanos.orElseGet(System::nanoTime);
         return Polling.askEvery(
                 BETWEEN_CHECKS,
                 "the missing effects have come",
-                ACTION_LIMIT,
+                moments.members().get(0).engine().waitLimit().minus(since(beginNanos)),
                 check,
                 findings -> findings.isEmpty()
-                        || !findings.stream().allMatch(finding -> finding.name().equals(CauseCheck.MISSING))
-                        || hasWaitedEnough.test(this));
+                        || !findings.stream().allMatch(finding -> finding.name().equals(CauseCheck.MISSING)));
     }
 }

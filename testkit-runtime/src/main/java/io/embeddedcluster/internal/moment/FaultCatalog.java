@@ -6,12 +6,12 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECON
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.catalog.FaultType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -131,15 +131,9 @@ final class FaultCatalog {
     }
 
     private static Stream<FaultType> ofServers(ClusterParts member) {
-        FaultType outage = FaultType.before("outage", 5, "no node was reachable for five seconds", REQUESTS)
-                .decides(new Verdict.Drop())
-                .with(SPARES_INPUT)
-                .does(context -> {
-                    Fault refusal = member.faults().outage();
-                    try (refusal) {
-                        context.sleep(VERY_LATE);
-                    }
-                });
+        FaultType outage = outage(member, "outage", "five seconds", VERY_LATE).with(SPARES_INPUT);
+        FaultType shortOutage =
+                outage(member, "short-outage", "half a second", LATE).with(SPARES_INPUT, FaultType.Trait.ONLY_IN_DOUBT);
         FaultType restart = FaultType.after("restart-server", 5, "{node} was killed and started again", REQUESTS)
                 .decides(new Verdict.Drop())
                 .with(SPARES_INPUT)
@@ -148,7 +142,18 @@ final class FaultCatalog {
                     context.node().start();
                 });
         return member.engine().capabilities().containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART))
-                ? Stream.of(outage, restart)
-                : Stream.of(outage);
+                ? Stream.of(outage, shortOutage, restart)
+                : Stream.of(outage, shortOutage);
+    }
+
+    private static FaultType outage(ClusterParts member, String name, String words, Duration length) {
+        return FaultType.before(name, 5, "no node was reachable for " + words, REQUESTS)
+                .decides(new Verdict.Drop())
+                .does(context -> {
+                    Fault refusal = member.faults().outage();
+                    try (refusal) {
+                        context.sleep(length);
+                    }
+                });
     }
 }

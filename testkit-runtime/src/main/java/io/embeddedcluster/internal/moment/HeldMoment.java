@@ -1,17 +1,16 @@
 package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Polling;
-import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
@@ -42,6 +41,9 @@ final class HeldMoment implements FaultContext {
     private final HeldRequests held = new HeldRequests(() -> disconnect.complete(true));
     private final CountDownLatch released = new CountDownLatch(1);
 
+    private volatile boolean hasTarget = true;
+    private volatile boolean wasCutShort;
+
     HeldMoment(Moments moments, Occurrence occurrence, String fault, CompletableFuture<?> endOfTest) {
         this.moments = moments;
         this.occurrence = occurrence;
@@ -60,16 +62,14 @@ final class HeldMoment implements FaultContext {
         boolean unusedIsReleased = UninterruptibleWait.on(released, limit);
     }
 
-    /** {@return how many members and sessions the servers know} */
-    int population() {
-        return moments.members().stream()
-                .mapToInt(member -> member.adapter().population())
-                .sum();
+    /** Waits until the servers have recovered. */
+    void awaitRecovery() {
+        await(LAG_LIMIT, this::haveServersRecovered);
     }
 
-    /** Waits for some seconds until the servers have recovered, and this many members and sessions are back. */
-    void awaitRecovery(int population) {
-        await(RECOVERY_LIMIT, new AllOf(this::haveServersRecovered, () -> population() >= population, this::isCalm));
+    /** Waits for some seconds until this many members and sessions are back. */
+    void awaitClients(int population) {
+        await(RECOVERY_LIMIT, () -> moments.areBack(population));
     }
 
     private boolean haveServersRecovered() {
@@ -88,8 +88,14 @@ final class HeldMoment implements FaultContext {
         return moments.members().stream().anyMatch(member -> member.adapter().hasLaggingClient());
     }
 
-    private boolean isCalm() {
-        return moments.members().stream().allMatch(member -> member.adapter().isCalm());
+    @Override
+    public void hasNoTarget() {
+        hasTarget = false;
+    }
+
+    /** {@return false if the action has found nothing to act on} */
+    boolean hasTarget() {
+        return hasTarget;
     }
 
     @Override
@@ -119,11 +125,26 @@ final class HeldMoment implements FaultContext {
     @Override
     public void sleep(Duration time) {
         Polling.awaitAny(fault, time, endOfTest);
+        noteEndOfTest();
     }
 
     @Override
     public void sleepWhileConnected(Duration time) {
         Polling.awaitAny(fault, time, endOfTest, disconnect);
+        if (!disconnect.isDone()) {
+            noteEndOfTest();
+        }
+    }
+
+    private void noteEndOfTest() {
+        if (endOfTest.isDone()) {
+            wasCutShort = true;
+        }
+    }
+
+    /** {@return whether the end of the test has ended a sleep of the action, or its wait for a takeover} */
+    boolean wasCutShort() {
+        return wasCutShort;
     }
 
     @Override
@@ -139,35 +160,16 @@ final class HeldMoment implements FaultContext {
     @Override
     public void awaitTakeover() {
         awaitQuiet(() -> moments.progressCount() >= progressBefore + TAKEOVER_STEPS);
+        noteEndOfTest();
     }
 
     private void awaitQuiet(BooleanSupplier isEnough) {
-        await(RECOVERY_LIMIT, this::isCalm);
+        await(RECOVERY_LIMIT, moments::isCalm);
         long calmNanos = System.nanoTime();
         Polling.awaitCountdown(fault, QUIET.plus(QUIET_LIMIT), () -> {
             Duration quiet =
                     Collections.min(List.of(moments.sinceProgress(), Duration.ofNanos(System.nanoTime() - calmNanos)));
             return endOfTest.isDone() || isEnough.getAsBoolean() ? Duration.ZERO : QUIET.minus(quiet);
         });
-    }
-
-    /** Each condition costs questions to an event loop. So the others are asked only when the condition that was false last has become true. */
-    private static final class AllOf implements BooleanSupplier {
-        private final List<BooleanSupplier> conditions;
-        private Optional<BooleanSupplier> unmet = Optional.empty();
-
-        AllOf(BooleanSupplier... conditions) {
-            this.conditions = List.of(conditions);
-        }
-
-        @Override
-        public boolean getAsBoolean() {
-            if (unmet.isEmpty() || unmet.get().getAsBoolean()) {
-                unmet = conditions.stream()
-                        .filter(condition -> !condition.getAsBoolean())
-                        .findFirst();
-            }
-            return unmet.isEmpty();
-        }
     }
 }

@@ -3,6 +3,9 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.world.Instance;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The occurrence at which a fault has come.
@@ -12,12 +15,14 @@ import io.embeddedcluster.world.Instance;
  * @param nanos the time as {@link System#nanoTime} has it
  * @param isOfTheTest whether the fault loses a write that the test method itself has made
  */
-record Hit(FaultType faultType, Occurrence occurrence, String story, long micros, long nanos, boolean isOfTheTest) {
+public record Hit(
+        FaultType faultType, Occurrence occurrence, String story, long micros, long nanos, boolean isOfTheTest) {
 
     static Hit now(FaultType faultType, Occurrence occurrence, int call, Moments moments, TestStack test) {
         String story = (faultType.side() == FaultType.Side.BEFORE ? "just before " : "just after ")
                 + occurrence.describe(call) + ", "
-                + faultType.story()
+                + faultType
+                        .story()
                         .replace("{node}", occurrence.node())
                         .replace(
                                 "{instance}",
@@ -33,8 +38,42 @@ record Hit(FaultType faultType, Occurrence occurrence, String story, long micros
                         && test.callsDirectly(occurrence.member().adapter().clientPackages()));
     }
 
-    /** {@return whether the fault has come between a request that has changed something and its answer} */
-    boolean isAnswerWithheld() {
-        return !occurrence.isEffect() && faultType.side() == FaultType.Side.AFTER && occurrence.role() != RequestRole.READS;
+    /** {@return whether the fault has come between a write and its answer} */
+    public boolean withholdsAnswerToWrite() {
+        return faultType.side() == FaultType.Side.AFTER && isCall() && occurrence.role() != RequestRole.READS;
+    }
+
+    /** {@return whether a client gets an error for a call whose caller can be the test} */
+    public boolean failsCall() {
+        return isCall() && faultType.verdict().isPresent();
+    }
+
+    private boolean isCall() {
+        return !occurrence.isEffect()
+                && Set.of(RequestRole.SENDS, RequestRole.WRITES, RequestRole.READS)
+                        .contains(occurrence.role());
+    }
+
+    /** {@return whether the fault can also break the connections of other clients} */
+    public boolean reachesOtherClients() {
+        return Collections.disjoint(
+                faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.LEAVES_NO_TRACE));
+    }
+
+    /** {@return the part of the world that the fault has struck: the application, or the first node of a cluster or link} */
+    public String part() {
+        return faultType.traits().contains(FaultType.Trait.NEEDS_INSTANCE)
+                ? "application"
+                : occurrence.member().cluster().nodes().get(0).name();
+    }
+
+    /** {@return whether the request is about a key, a znode or another subject with this name} */
+    public boolean isAbout(String subject) {
+        return occurrence.subjects().stream().anyMatch(known -> known.name().equals(subject));
+    }
+
+    /** {@return the names that the step of this occurrence has in a {@link StepLog}} */
+    public List<String> steps() {
+        return occurrence.stepNames();
     }
 }

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -33,7 +33,8 @@ public record MomentCounts(
     private static final int MOST_SUBJECTS = 6;
 
     /** What a plan must know of a {@link FaultType}. */
-    public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits) implements Serializable {
+    public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits)
+            implements Serializable {
 
         static Option of(FaultType faultType) {
             return new Option(faultType.name(), faultType.side(), faultType.rank(), faultType.traits());
@@ -48,7 +49,11 @@ public record MomentCounts(
      * @param isInput whether the test itself seems to send the message
      */
     public record Moment(
-            String name, RequestRole role, Map<FaultType.Side, Integer> counts, List<Option> faultTypes, boolean isInput)
+            String name,
+            RequestRole role,
+            Map<FaultType.Side, Integer> counts,
+            List<Option> faultTypes,
+            boolean isInput)
             implements Serializable {}
 
     /**

@@ -2,12 +2,9 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.world.MomentFaults;
-import java.time.Duration;
 
 /** Lets a test inject a fault at a moment. */
 public record MomentInjector(Moments moments, String moment, int call) implements MomentFaults {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** Checks the values. */
     public MomentInjector {
@@ -27,8 +24,7 @@ public record MomentInjector(Moments moments, String moment, int call) implement
 
     @Override
     public Fault inject(String fault) {
-        ArmedFault armed = new ArmedFault(
-                moments, new ArmedFault.Aim(moment, call, fault), own -> own.stall().compareTo(PATIENCE) >= 0);
+        ArmedFault armed = new ArmedFault(moments, new ArmedFault.Aim(moment, call, fault));
         if (!armed.knownFaultTypes().contains(fault)) {
             throw new IllegalArgumentException("fault: " + fault
                     + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");

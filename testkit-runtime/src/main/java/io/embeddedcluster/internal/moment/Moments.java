@@ -2,6 +2,9 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
@@ -11,9 +14,6 @@ import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.effect.EffectWatcher;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
@@ -115,16 +115,25 @@ public final class Moments implements AutoCloseable {
         return Duration.ofNanos(Math.max(longestGapNanos.get(), sinceProgress().toNanos()));
     }
 
-    /** {@return whether the servers will never deliver another message of the present ones} */
-    boolean isDrained() {
-        List<Boolean> answers = members().stream()
-                .flatMap(member -> member.adapter().isDrained().stream())
-                .toList();
-        return !answers.isEmpty() && !answers.contains(false);
+    /** {@return how many members and sessions the servers know} */
+    public int population() {
+        return members().stream()
+                .mapToInt(member -> member.adapter().population())
+                .sum();
+    }
+
+    /** {@return whether the clients have shared out their work} */
+    boolean isCalm() {
+        return members().stream().allMatch(member -> member.adapter().isCalm());
+    }
+
+    /** {@return whether this many members and sessions are there, and have shared out their work} */
+    public boolean areBack(int population) {
+        return population() >= population && isCalm();
     }
 
     /** {@return how long the clients of the slowest system wait before they connect again} */
-    Duration reconnectPause() {
+    public Duration reconnectPause() {
         return members().stream()
                 .map(member -> member.adapter().reconnectPause())
                 .max(Comparator.naturalOrder())
@@ -132,7 +141,7 @@ public final class Moments implements AutoCloseable {
     }
 
     /** {@return how often the application has made progress} */
-    public long progressCount() {
+    long progressCount() {
         return progressCount.get();
     }
 
@@ -233,7 +242,12 @@ public final class Moments implements AutoCloseable {
                     first,
                     "",
                     new EdgeRequest(
-                            FaultType.EFFECT, "", "", 0, new TreeSet<>(Set.of(new RequestSubject("list", list))), false),
+                            FaultType.EFFECT,
+                            "",
+                            "",
+                            0,
+                            new TreeSet<>(Set.of(new RequestSubject("list", list))),
+                            false),
                     RequestRole.WRITES,
                     side,
                     instance));

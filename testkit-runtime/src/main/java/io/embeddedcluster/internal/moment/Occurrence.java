@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.world.Instance;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param node empty for an effect
  * @param request for an effect, its subject is the list
  */
-record Occurrence(
+public record Occurrence(
         ClusterParts member,
         String node,
         EdgeRequest request,
@@ -71,6 +71,13 @@ record Occurrence(
                 + (isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + general(subject.name()));
     }
 
+    /** {@return a name for each subject, without the client} */
+    List<String> stepNames() {
+        return request.subjects().isEmpty()
+                ? List.of(request.api())
+                : subjects().stream().map(this::withSubject).distinct().toList();
+    }
+
     /** {@return the name of the moment with any subject} */
     String wideName() {
         return request.api() + actor();
@@ -96,7 +103,8 @@ record Occurrence(
                 .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + general(request.clientId()));
     }
 
-    static String general(String name) {
+    /** {@return a name without the parts that differ between two runs} */
+    public static String general(String name) {
         String text = GENERATED.matcher(name).replaceAll("#").replaceAll("[\\p{Cntrl}\"\\\\]", "?");
         return text.substring(0, Math.min(text.length(), MOST_NAME_CHARS));
     }
@@ -124,11 +132,13 @@ record Occurrence(
     /** {@return the first of these faults with each name, if it can come at this moment} A fault of a system stands before the common fault. */
     Stream<FaultType> suitable(List<FaultType> faultTypes) {
         return faultTypes.stream()
-                .filter(faultType ->
-                        faultType.apis().test(request.api()) && faultType.requests().test(request))
-                .collect(Collectors.toMap(FaultType::name, faultType -> faultType, (first, next) -> first, LinkedHashMap::new))
+                .filter(faultType -> faultType.apis().test(request.api())
+                        && faultType.requests().test(request))
+                .collect(Collectors.toMap(
+                        FaultType::name, faultType -> faultType, (first, next) -> first, LinkedHashMap::new))
                 .values()
                 .stream()
-                .filter(faultType -> instance.isPresent() || !faultType.traits().contains(FaultType.Trait.NEEDS_INSTANCE));
+                .filter(faultType ->
+                        instance.isPresent() || !faultType.traits().contains(FaultType.Trait.NEEDS_INSTANCE));
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,6 +41,19 @@ public final class TestStack {
 
     private static boolean isIn(List<String> packages, StackTraceElement frame) {
         return packages.stream().anyMatch((frame.getClassName() + "." + frame.getMethodName())::startsWith);
+    }
+
+    /**
+     * Returns whether an exception has come out of a call that the test's own class has made to a class of these packages.
+     *
+     * @param isOfTest gets the name of a class
+     */
+    public static boolean cameOutOfOwnCall(Throwable failure, Predicate<String> isOfTest, List<String> packages) {
+        List<StackTraceElement> called = Stream.of(failure.getStackTrace())
+                .takeWhile(frame -> !isOfTest.test(frame.getClassName()))
+                .toList();
+        return called.size() < failure.getStackTrace().length
+                && oldestFirst(called).stream().limit(1).anyMatch(frame -> isIn(packages, frame));
     }
 
     /** {@return whether the test method itself calls a class of these packages at present} */

@@ -18,6 +18,16 @@ public final class SkippedTime {
         }
     }
 
+    /** {@return whether this JVM has the agent} */
+    public static boolean hasAgent() {
+        return AGENT.isPresent();
+    }
+
+    /** Lets a thread execute a task as soon as its present or next park or sleep has ended. A later call replaces the task. */
+    public static void afterNextWait(Thread thread, Runnable task) {
+        call("afterNextWait", thread, task);
+    }
+
     /** Allows or forbids jumps of the clock. */
     static void allow(boolean jumps) {
         call("skip", jumps);

@@ -4,9 +4,9 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.ServiceLink;
 

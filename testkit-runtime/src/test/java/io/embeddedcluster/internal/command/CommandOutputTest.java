@@ -15,21 +15,13 @@ class CommandOutputTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            AssertionError [ERR_ASSERTION]: '4' == '3'                  | false | true
-            Error: read ECONNRESET;expect(received).toBe(expected)     | false | true
-            E       assert 2 == 1                                       | false | true
-            order_test.go:12: got 2 orders, want 1                      | false | true
-            Error: Test timed out in 5000ms                             | true  | true
-            Error: Test timed out in 5000ms                             | false | false
-            Error: read ECONNRESET                                      | true  | false
-            assert r.incr('a') == 1;redis.exceptions.ConnectionError    | false | false
-            order_test.go:12: EOF                                       | false | false
-            Exception in thread "main" java.net.SocketException         | false | false
+            started;AssertionError [ERR_ASSERTION]: 4 == 3;at test.js:7 | AssertionError [ERR_ASSERTION]: 4 == 3
+            no error so far;ValueError: counted twice;1 failed          | ValueError: counted twice
+            started;order_test.go:12: got 2 orders, want 1              | order_test.go:12: got 2 orders, want 1
             """)
-    void onlyAWrongValueOrAStallCanBeABug(String lines, boolean hasStalled, boolean canBeABug) {
-        Throwable failure = new CommandOutput(List.of(lines.split(";", -1))).failure(1, hasStalled);
-
-        assertThat(failure).isInstanceOf(canBeABug ? AssertionError.class : IOException.class);
+    void messageHasTheLineThatNamesTheFailureOrElseTheLastLine(String lines, String headline) {
+        assertThat(new CommandOutput(List.of(lines.split(";", -1))).failure(1))
+                .hasMessage("the command ended with status 1: " + headline);
     }
 
     @Test
@@ -37,7 +29,7 @@ class CommandOutputTest {
         Path file = Files.writeString(
                 folder.resolve("out"), "x\n".repeat(50_000) + "\u001b[31mtwo orders\u001b[0m\r\nnpm error code 1\n");
 
-        assertThat(CommandOutput.read(file).failure(1, false))
+        assertThat(CommandOutput.read(file).failure(1))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("the command ended with status 1: two orders");
     }

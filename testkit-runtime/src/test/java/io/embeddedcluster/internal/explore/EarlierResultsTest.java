@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,15 +36,16 @@ class EarlierResultsTest {
         List<Summary.Row> rows = PLAN.stream()
                 .map(planned -> earlier.row(
                         planned,
-                        Outcome.of(
+                        CaseResult.of(
                                 !tried.contains(planned)
                                         ? Result.NOT_TRIED
-                                        : bugs.contains(planned) ? Result.FOUND : Result.PASSED,
+                                        : bugs.contains(planned) ? Result.VIOLATION : Result.PASSED,
                                 "")))
                 .toList();
         Files.writeString(
                 files().summary(Shard.WHOLE),
-                SummaryFile.json(new Summary("test", Shard.WHOLE, 0, Duration.ZERO, rows, "", List.of())));
+                SummaryFile.json(
+                        new Summary("test", Shard.WHOLE, 0, Duration.ZERO, rows, "", List.of(), List.of(), false)));
         return tried;
     }
 
@@ -57,7 +59,8 @@ class EarlierResultsTest {
 
         assertThat(all).containsExactlyInAnyOrderElementsOf(PLAN);
         assertThat(SummaryFile.read(files().summary(Shard.WHOLE)).text())
-                .contains("  30 not tried\nEarlier builds have tried 30 of the cases that this build has not tried.\n");
+                .contains(
+                        " 30 not tried. 0 notes.\nEarlier builds have tried 30 of the cases that this build has not tried.\n");
         assertThat(build(5, Set.of())).containsExactlyInAnyOrderElementsOf(first);
     }
 

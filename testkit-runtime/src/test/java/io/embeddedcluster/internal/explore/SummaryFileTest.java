@@ -3,13 +3,18 @@ package io.embeddedcluster.internal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SummaryFileTest {
 
@@ -53,7 +58,39 @@ class SummaryFileTest {
 
     @Test
     void firstVersionOpensWhole() throws IOException {
-        assertThat(SummaryFile.json(read(VERSION_1))).isEqualTo(VERSION_1);
+        assertThat(SummaryFile.json(read(VERSION_1))
+                        .replace(",\n      \"class\": \"VIOLATION\",\n      \"reason\": \"VIOLATION\"", ""))
+                .isEqualTo(VERSION_1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Result.class)
+    void eachResultComesBackAndHasANameThatTheFirstReadersKnow(Result result) throws IOException {
+        Summary.Row row = new Summary.Row(
+                "case", List.of(new ArmedFault.Aim("SET", 1, "outage")), result, "", List.of("a note"), 0);
+        Summary summary =
+                new Summary("test", Shard.WHOLE, 3, Duration.ZERO, List.of(row), "", List.of(), List.of("kills"), true);
+
+        assertThat(read(SummaryFile.json(summary))).isEqualTo(summary);
+        assertThat(SummaryFile.json(summary))
+                .containsPattern(
+                        "\"result\": \"(PASSED|FOUND|SAME_FAILURE|NOT_REPEATED|REACHED_THE_TEST|JUDGED_EARLY|UNKNOWN|NOT_REACHED|NOT_TRIED|SPARED)\"");
+    }
+
+    @Test
+    void mergedExplorationWithoutAJudgedCaseFailsUnlessTheSwitchHasMadeIt() throws IOException {
+        String unknown = VERSION_1.replace("FOUND", "NOT_REACHED");
+        Summary whole = Merger.merge(List.of(read(unknown), read(unknown.replace("2/2", "1/2"))))
+                .get(0);
+
+        assertThat(read(unknown).complaint(Failures.DEFAULT)).isEmpty();
+        assertThat(whole.complaint(Failures.DEFAULT))
+                .get()
+                .asString()
+                .contains("no case could be judged: the moment did not come in this run (2).");
+        assertThat(read(unknown.replace("\"2/2\"", "\"1/1\", \"bySwitch\": true"))
+                        .complaint(Failures.DEFAULT))
+                .isEmpty();
     }
 
     @Test
@@ -90,7 +127,7 @@ class SummaryFileTest {
                 .satisfies(
                         whole -> assertThat(whole.text())
                                 .startsWith(
-                                        "Exploration of shop.ShopTest#counts: 2 cases, 10 runs in 9 s\n  1 passed\n  1 failed\nFind: expected: <3> but was: <5>\n"));
+                                        "Exploration of shop.ShopTest#counts: 2 cases in 9 s: 1 passed, 1 violation, 0 deadlines, 0 unknown, 0 not tried. 0 notes.\nFind: expected: <3> but was: <5>\n"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Merger.merge(List.of(first, second, second)))
                 .withMessageContaining("[1/2, 2/2, 2/2]");

@@ -2,11 +2,11 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.FaultContext;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -71,15 +71,23 @@ record CoordinatorFaultTypes(KafkaEngine engine) {
 
     private void expel(FaultContext context) {
         String sender = context.request().member();
-        groups(context)
-                .forEach(group ->
-                        engine.coordinatorFaults().expel(group, member -> sender.isEmpty() || sender.equals(member)));
+        List<String> groups = groups(context);
+        if (engine.groups().groups().stream()
+                .noneMatch(group ->
+                        groups.contains(group.groupId()) && !group.members().isEmpty())) {
+            context.hasNoTarget();
+        }
+        groups.forEach(
+                group -> engine.coordinatorFaults().expel(group, member -> sender.isEmpty() || sender.equals(member)));
     }
 
     private void visit(FaultContext context) {
         List<Runnable> leavings = groups(context).stream()
                 .flatMap(group -> engine.coordinatorFaults().addMember(group).stream())
                 .toList();
+        if (leavings.isEmpty()) {
+            context.hasNoTarget();
+        }
         context.release();
         context.awaitOthers();
         leavings.forEach(Runnable::run);

@@ -2,13 +2,13 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
@@ -96,6 +96,15 @@ final class KafkaAdapter extends SystemAdapter {
     @Override
     public List<String> clientPackages() {
         return List.of("org.apache.kafka.clients.consumer.", "org.springframework.kafka.test.utils.KafkaTestUtils");
+    }
+
+    @Override
+    public List<String> libraryPackages() {
+        return List.of(
+                "org.apache.kafka.clients.",
+                "org.apache.zookeeper.",
+                "org.apache.curator.",
+                "org.springframework.kafka.core.");
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
-import io.embeddedcluster.internal.catalog.FaultType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +24,7 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                                 "expire-session-before",
                                 4,
                                 expired,
-                                Stream.concat(
-                                                KafkaAdapter.ZNODE_WRITES.stream(),
-                                                KafkaAdapter.ZNODE_READS.stream())
+                                Stream.concat(KafkaAdapter.ZNODE_WRITES.stream(), KafkaAdapter.ZNODE_READS.stream())
                                         .toList()::contains)
                         .decides(new Verdict.Drop())
                         .does(context -> expire(ensemble, context.request().session()))));
@@ -37,9 +35,14 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                             "the sessions with ephemeral znodes expired",
                             FaultType.anyOf(FaultType.EFFECT))
                     .does(context -> {
-                        ensemble.sessions().stream()
+                        List<Long> owners = ensemble.sessions().stream()
                                 .filter(session -> !session.ephemerals().isEmpty())
-                                .forEach(session -> expire(ensemble, session.id()));
+                                .map(session -> session.id())
+                                .toList();
+                        if (owners.isEmpty()) {
+                            context.hasNoTarget();
+                        }
+                        owners.forEach(session -> expire(ensemble, session));
                         context.awaitTakeover();
                     }));
         }

@@ -1,10 +1,10 @@
 package io.embeddedcluster.jms.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,10 @@ record BrokerFaultTypes(JmsEngine engine, List<ClusterNode> brokers) {
                 })
                 .with(FaultType.Trait.SPARES_INPUT);
         FaultType restart = FaultType.before(
-                        "restart-server", 4, "{node} was killed and started again", FaultType.anyOf(EdgeRequest.MESSAGE))
+                        "restart-server",
+                        4,
+                        "{node} was killed and started again",
+                        FaultType.anyOf(EdgeRequest.MESSAGE))
                 .decides(new Verdict.Drop())
                 .does(BrokerFaultTypes::restart);
         FaultType failOver = FaultType.before(

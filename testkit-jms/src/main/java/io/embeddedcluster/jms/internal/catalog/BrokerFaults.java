@@ -2,10 +2,10 @@ package io.embeddedcluster.jms.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import java.util.List;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
-import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
@@ -100,6 +100,11 @@ final class JmsAdapter extends SystemAdapter {
     @Override
     public Duration reconnectPause() {
         return RECONNECT_PAUSE;
+    }
+
+    @Override
+    public List<String> libraryPackages() {
+        return List.of("org.apache.activemq.", "org.apache.qpid.jms.", "org.springframework.jms.");
     }
 
     @Override

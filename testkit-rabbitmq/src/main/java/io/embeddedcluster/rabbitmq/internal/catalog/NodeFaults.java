@@ -1,10 +1,10 @@
 package io.embeddedcluster.rabbitmq.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import java.util.List;
 import java.util.function.Supplier;

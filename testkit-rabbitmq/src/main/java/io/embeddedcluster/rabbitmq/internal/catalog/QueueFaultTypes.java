@@ -6,10 +6,10 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.rabbitmq.internal.channel.Request;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
@@ -65,7 +65,11 @@ record QueueFaultTypes(Operator operator) {
                         .onlyAt(request -> !isReply(request))
                         .does(this::loseLeader)
                         .with(SPARES_INPUT),
-                FaultType.after("lose-power", 2, "the node of the classic queue lost its power and started again", PUBLISH)
+                FaultType.after(
+                                "lose-power",
+                                2,
+                                "the node of the classic queue lost its power and started again",
+                                PUBLISH)
                         .onlyAt(request -> !isReply(request) && mayConcern(request, queues, queue -> !queue.isQuorum()))
                         .does(this::losePower)
                         .with(SPARES_INPUT),

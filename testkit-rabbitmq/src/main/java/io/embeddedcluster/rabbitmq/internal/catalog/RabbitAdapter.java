@@ -1,10 +1,10 @@
 package io.embeddedcluster.rabbitmq.internal.catalog;
 
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
@@ -91,6 +91,11 @@ final class RabbitAdapter extends SystemAdapter {
     @Override
     public Duration reconnectPause() {
         return RECONNECT_PAUSE;
+    }
+
+    @Override
+    public List<String> libraryPackages() {
+        return List.of("com.rabbitmq.client.", "org.springframework.amqp.");
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.embeddedcluster.rabbitmq.internal.real;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;

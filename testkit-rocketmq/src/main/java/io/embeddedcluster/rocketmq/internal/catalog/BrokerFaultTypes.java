@@ -2,11 +2,11 @@ package io.embeddedcluster.rocketmq.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.Disruption;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.time.Duration;
@@ -29,7 +29,10 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
         List<FaultType> all = new ArrayList<>(List.of(
                 FaultType.before("busy-broker", 2, "{node} was busy, and refused the message", sends)
                         .decides(new Verdict.AnswerWithError(ResponseCode.SYSTEM_BUSY.name()))
-                        .with(FaultType.Trait.LEAVES_NO_TRACE, FaultType.Trait.NEEDS_NO_RECONNECT, FaultType.Trait.SPARES_INPUT),
+                        .with(
+                                FaultType.Trait.LEAVES_NO_TRACE,
+                                FaultType.Trait.NEEDS_NO_RECONNECT,
+                                FaultType.Trait.SPARES_INPUT),
                 FaultType.before(
                                 "lose-decision",
                                 2,
@@ -42,7 +45,10 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
                                                 .undecidedGroups()
                                                 .isEmpty())
                                         .contains(false)))
-                        .with(FaultType.Trait.LEAVES_NO_TRACE, FaultType.Trait.NEEDS_NO_RECONNECT, FaultType.Trait.SPARES_INPUT),
+                        .with(
+                                FaultType.Trait.LEAVES_NO_TRACE,
+                                FaultType.Trait.NEEDS_NO_RECONNECT,
+                                FaultType.Trait.SPARES_INPUT),
                 FaultType.after(
                                 "rebalance",
                                 2,

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.live;
 
 import io.embeddedcluster.internal.effect.EffectLog;
+import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.host.Fabric;
@@ -253,7 +254,7 @@ public final class LiveNodes implements AutoCloseable {
         machines.close();
         List<Throwable> defects = machines.defects();
         if (!again && !defects.isEmpty()) {
-            IllegalStateException failure = new IllegalStateException(
+            DefectException failure = new DefectException(
                     defects.size() + " failures on threads of the testkit, the first: " + defects.get(0),
                     defects.get(0));
             defects.stream().skip(1).forEach(failure::addSuppressed);

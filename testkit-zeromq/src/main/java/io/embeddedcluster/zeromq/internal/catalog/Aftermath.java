@@ -64,7 +64,8 @@ record Aftermath(String faultType, EdgeRequest request, ConnectionView hit, List
     private String lostConnection() {
         String connector = "the " + hit.connectingType() + " socket";
         if (later.isEmpty()
-                && Set.of(SocketFaultTypes.SILENCE, SocketFaultTypes.RESET_BINDER).contains(faultType)) {
+                && Set.of(SocketFaultTypes.SILENCE, SocketFaultTypes.RESET_BINDER)
+                        .contains(faultType)) {
             return connector
                     + " has not connected again; a socket that only waits needs heartbeats or a timeout to notice that its connection has gone";
         }
@@ -81,7 +82,8 @@ record Aftermath(String faultType, EdgeRequest request, ConnectionView hit, List
     }
 
     private boolean isIgnored() {
-        return Set.of(SocketFaultTypes.SILENCE, SocketFaultTypes.RESET_CONNECTOR).contains(faultType)
+        return Set.of(SocketFaultTypes.SILENCE, SocketFaultTypes.RESET_CONNECTOR)
+                        .contains(faultType)
                 && hit.bindingType().equals("ROUTER")
                 && !hit.identity().isEmpty()
                 && later.stream().anyMatch(each -> each.sentCount() > 0)

@@ -7,10 +7,10 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_FIRST_CA
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
-import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.zeromq.internal.wire.LinkNode;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.embeddedcluster.zeromq.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
 import io.embeddedcluster.zeromq.internal.wire.LinkNode;
 import java.util.List;

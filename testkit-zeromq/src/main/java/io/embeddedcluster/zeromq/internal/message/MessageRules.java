@@ -1,9 +1,9 @@
 package io.embeddedcluster.zeromq.internal.message;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.live.Trigger;
 import io.embeddedcluster.internal.fault.ActiveFaults;

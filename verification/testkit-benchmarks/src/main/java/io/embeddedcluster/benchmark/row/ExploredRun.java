@@ -34,7 +34,7 @@ final class ExploredRun implements Measurement {
     @Override
     public void measure(Peer peer, Figures figures) {
         ExplorationSpec spec =
-                new ExplorationSpec("benchmark", Duration.ofMinutes(1), 0, OTHER_FAULTS, Shard.WHOLE, 1, false);
+                ExplorationSpec.ofOwnTest("benchmark", Duration.ofMinutes(1), 0, OTHER_FAULTS, false);
         for (int count = 0; count < EXPLORATIONS; count++) {
             if (Exploration.summarize(spec, this::execute).isEmpty()) {
                 throw new IllegalStateException("the application fails without faults");

@@ -1,0 +1,220 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.moment.Occurrence;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares one run with the runs without faults. A number counts only if both of these runs agree on it. Each difference is a part of a sentence. */
+record Differences(Baselines baselines, Work work, Traces traces) {
+
+    /** {@return the writes, effects and messages that have come more or less often, when the application has come to rest} */
+    static List<String> ofWrites(Baselines baselines, Work atRest) {
+        Map<String, Long> writes = atRest.writes();
+        Map<String, Long> first = baselines.first().atRest().writes();
+        Map<String, Long> second = baselines.second().atRest().writes();
+        return Stream.concat(
+                        first.keySet().stream(),
+                        writes.keySet().stream().filter(any -> first.keySet().equals(second.keySet())))
+                .distinct()
+                .filter(name -> !baselines.isBackground(name)
+                        && Objects.equals(first.get(name), second.get(name))
+                        && !Objects.equals(first.get(name), writes.get(name)))
+                .map(name -> atRest.messages().containsKey(name)
+                        ? ofMessages(name, writes.getOrDefault(name, 0L), first.getOrDefault(name, 0L))
+                        : ofSteps(name, writes.getOrDefault(name, 0L), first.getOrDefault(name, 0L)))
+                .toList();
+    }
+
+    private static String ofSteps(String kind, long count, long usual) {
+        if (count == 0) {
+            return kind + " never came";
+        }
+        String times = count == 1 ? "once" : count + " times";
+        return kind + " came "
+                + (usual == 0
+                        ? times + " instead of never"
+                        : (count < usual ? "only " : "") + times + " instead of " + (usual == 1 ? "once" : usual));
+    }
+
+    private static String ofMessages(String name, long count, long usual) {
+        return name + " got " + (count < usual ? "only " : "") + messages(count) + " instead of "
+                + (usual == 0 ? "none" : usual);
+    }
+
+    private static String messages(long count) {
+        return count + (count == 1 ? " message" : " messages");
+    }
+
+    /** {@return the findings of the history that no run without faults has} */
+    List<String> newFindings() {
+        return traces.findings().entrySet().stream()
+                .filter(finding -> baselines
+                        .both()
+                        .noneMatch(run -> run.traces().findings().containsKey(finding.getKey())))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** {@return whether the history has lost an acknowledged write or message} */
+    boolean hasLoss() {
+        return traces.findings().keySet().stream().anyMatch(name -> name.startsWith("lost-"));
+    }
+
+    /** {@return the lists with a doubled effect, or with their usual effects in another order} */
+    List<String> wrongEffects() {
+        List<String> wrong = new ArrayList<>();
+        traces.lists().forEach((list, shape) -> {
+            Traces.Shape first = baselines.first().traces().lists().get(list);
+            Traces.Shape second = baselines.second().traces().lists().get(list);
+            if (first == null || second == null || baselines.isBackground(FaultType.EFFECT + " " + list)) {
+                return;
+            }
+            if (first.mostCopies() == second.mostCopies() && shape.mostCopies() > first.mostCopies()) {
+                wrong.add(
+                        RecordText.quoted(shape.mostFrequent()) + " was " + list + " " + shape.mostCopies() + " times");
+            } else if (first.equals(second)
+                    && shape.valuesHash() == first.valuesHash()
+                    && shape.orderHash() != first.orderHash()) {
+                wrong.add("the effects " + list + " came in another order");
+            }
+        });
+        return wrong;
+    }
+
+    /** {@return the kinds of work of which this run has done less, in the order of a run without faults} */
+    List<String> missingWork() {
+        Stream<String> ofSteps = baselines.second().atEnd().steps().entrySet().stream()
+                .filter(kind -> kind.getValue().isWork()
+                        && isBehind(kind.getKey(), kind.getValue().isExact()))
+                .map(Map.Entry::getKey);
+        Stream<String> ofMessages = baselines.second().atEnd().messages().keySet().stream()
+                .filter(name -> !baselines.isBackground(name)
+                        && work.messagesOf(name).storedCount()
+                                < usualMessages(name).orElse(0));
+        return Stream.concat(ofSteps, ofMessages).toList();
+    }
+
+    private OptionalLong usualMessages(String name) {
+        return baselines.agreed(run -> run.atEnd().messagesOf(name).storedCount());
+    }
+
+    private OptionalLong usualSteps(String kind) {
+        return baselines.agreed(run -> run.atEnd().count(kind));
+    }
+
+    private boolean isBehind(String kind, boolean isExact) {
+        long least = Math.min(1, baselines.least(run -> run.atEnd().count(kind)));
+        return !baselines.isBackground(kind)
+                && work.count(kind) < (isExact ? usualSteps(kind).orElse(least) : least);
+    }
+
+    /** {@return whether a kind of step has come more often} */
+    boolean isSurplus(String kind) {
+        return work.steps().containsKey(kind)
+                && work.steps().get(kind).isExact()
+                && !baselines.isBackground(kind)
+                && baselines.least(run -> run.atEnd().count(kind)) > 0
+                && work.count(kind) > usualSteps(kind).orElse(Long.MAX_VALUE);
+    }
+
+    /** {@return the usual topics and queues in which more messages wait} */
+    List<String> backlogs() {
+        return work.messages().entrySet().stream()
+                .filter(queue -> !baselines.isBackground(queue.getKey())
+                        && baselines.least(run ->
+                                        run.atRest().messagesOf(queue.getKey()).storedCount())
+                                > 0
+                        && queue.getValue().waitingCount() > 0
+                        && baselines.most(run ->
+                                        run.atRest().messagesOf(queue.getKey()).waitingCount())
+                                == 0)
+                .map(queue -> queue.getKey() + " still has "
+                        + messages(queue.getValue().waitingCount()) + " that no consumer has confirmed")
+                .toList();
+    }
+
+    /** {@return the topics and queues that get messages only in this run} If names differ between two runs anyway, a new name says nothing. */
+    List<String> newDestinations() {
+        Set<String> usual = destinations(baselines.first().atRest());
+        return !usual.equals(destinations(baselines.second().atRest()))
+                ? List.of()
+                : destinations(work).stream()
+                        .filter(name -> !usual.contains(name) && !baselines.isBackground(name))
+                        .map(name -> work.messages().containsKey(name)
+                                ? ofMessages(name, work.messagesOf(name).storedCount(), 0)
+                                : ofSteps(name, work.count(name), 0))
+                        .toList();
+    }
+
+    private static Set<String> destinations(Work some) {
+        return some.writes().keySet().stream()
+                .filter(some::takesMessages)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** {@return the kinds of steps that no run without faults has, such as a NACK or a write with an empty answer} */
+    List<String> newSteps() {
+        return work.steps().keySet().stream()
+                .filter(kind -> baselines.most(run -> run.atRest().count(kind)) == 0
+                        && !baselines.isBackground(kind)
+                        && haveSameNames(kind))
+                .map(kind -> ofSteps(kind, work.count(kind), 0))
+                .toList();
+    }
+
+    private boolean haveSameNames(String kind) {
+        String api = kind.split(" ", 2)[0];
+        return baselines
+                        .both()
+                        .map(run -> run.atRest().steps().keySet().stream()
+                                .filter(name -> name.startsWith(api))
+                                .collect(Collectors.toSet()))
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    /** {@return the usual steps, topics and queues with other numbers} */
+    List<String> otherNumbers() {
+        Stream<String> ofSteps = baselines.second().atEnd().steps().entrySet().stream()
+                .filter(kind -> isBehind(
+                                kind.getKey(),
+                                kind.getValue().isExact() && kind.getValue().isWork())
+                        || (kind.getValue().isWork() && isSurplus(kind.getKey())))
+                .map(kind -> ofSteps(
+                        kind.getKey(),
+                        work.count(kind.getKey()),
+                        kind.getValue().count()));
+        Stream<String> ofMessages = baselines.second().atEnd().messages().keySet().stream()
+                .filter(name -> !baselines.isBackground(name)
+                        && usualMessages(name).orElse(0) > 0
+                        && usualMessages(name).getAsLong()
+                                != work.messagesOf(name).storedCount())
+                .map(name -> ofMessages(
+                        name,
+                        work.messagesOf(name).storedCount(),
+                        usualMessages(name).getAsLong()));
+        return Stream.concat(ofMessages, ofSteps).toList();
+    }
+
+    /** {@return what the servers know only in this run} */
+    List<String> newFacts() {
+        Set<String> usual = baselines
+                .both()
+                .flatMap(run -> run.traces().facts().stream())
+                .map(Occurrence::general)
+                .collect(Collectors.toSet());
+        return traces.facts().stream()
+                .filter(fact -> !usual.contains(Occurrence.general(fact)))
+                .toList();
+    }
+}

@@ -1,0 +1,15 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.explore.judge.Observation;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What a run with faults has shown.
+ *
+ * @param signature equal for two failures that show one bug; empty if the test has passed
+ * @param notes differences from the runs without faults, each as a part of a sentence
+ * @param time of the test, on the clock of its JVM
+ */
+record Observed(Observation observation, String signature, List<String> notes, Duration time) implements Serializable {}

@@ -1,0 +1,36 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.explore.judge.Evidence;
+import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Result;
+import java.io.Serializable;
+import java.time.Duration;
+
+/**
+ * A find that the judge has confirmed, and that one more run is to report.
+ *
+ * @param when the run that has raised the suspicion, and the real time until the confirmation
+ * @param hint how the user accepts the find
+ * @param failsTest false if the settings make the find a warning
+ * @param isTooLong whether a worker reports the find, because its run needs too much real time
+ */
+record Showing(Result result, Evidence evidence, String when, String hint, boolean failsTest, boolean isTooLong)
+        implements Serializable {
+
+    /** @param time of the test, on the clock of its JVM */
+    AssertionError report(Find find, Duration time) {
+        AssertionError report = find.report(result, when);
+        int failureCount = Judge.failedRepeats(evidence).size();
+        if (failureCount < evidence.repeats().size()) {
+            report.addSuppressed(new Note("The failure depends on a race: it came in " + failureCount + " of "
+                    + evidence.repeats().size() + " further runs with this fault."));
+        }
+        if (isTooLong) {
+            report.addSuppressed(new Note("This run needs " + time.toSeconds()
+                    + " s in real time. So the testkit reports it from a worker, which has skipped the idle time."));
+        }
+        report.addSuppressed(new Note(hint));
+        return report;
+    }
+}

@@ -1,0 +1,79 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.history.IncompleteHistoryException;
+import io.embeddedcluster.internal.moment.Occurrence;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.io.Serializable;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What one run has left in the history, in the lists of effects, and on the servers.
+ *
+ * @param findings the story of the first finding of each name and subject, the oldest first
+ * @param facts what the servers know about undone work
+ */
+record Traces(Map<String, String> findings, Map<String, Shape> lists, List<String> facts) implements Serializable {
+
+    /**
+     * The effects of one list.
+     *
+     * @param mostCopies how often the most frequent value stands in the list
+     * @param orderHash equal for the same values in the same order
+     * @param valuesHash equal for the same values in any order
+     */
+    record Shape(int mostCopies, String mostFrequent, int orderHash, int valuesHash) implements Serializable {
+        static Shape of(List<String> values) {
+            Map.Entry<String, Long> most = Collections.max(
+                    values.stream()
+                            .collect(Collectors.groupingBy(value -> value, LinkedHashMap::new, Collectors.counting()))
+                            .entrySet(),
+                    Map.Entry.comparingByValue());
+            return new Shape(
+                    most.getValue().intValue(),
+                    most.getKey(),
+                    values.hashCode(),
+                    values.stream().sorted().toList().hashCode());
+        }
+    }
+
+    static Traces of(JoinedWorld world) {
+        Set<Finding> ofChecks =
+                Set.copyOf(world.members().get(0).engine().effects().findings());
+        Map<String, String> findings = new LinkedHashMap<>();
+        world.members().stream()
+                .flatMap(member -> world.timeline().findingsOf(member, true).stream())
+                .filter(finding -> finding.status() != Finding.Status.UNKNOWN
+                        && ofChecks.stream().noneMatch(own -> own.story().equals(finding.story())))
+                .sorted(Comparator.comparingLong(Finding::endMicros))
+                .forEach(finding -> findings.putIfAbsent(
+                        finding.name() + " " + Occurrence.general(finding.subject()), finding.story()));
+        return new Traces(
+                findings,
+                lists(world),
+                world.members().stream()
+                        .flatMap(member -> member.adapter().factsOfUndoneWork().stream())
+                        .toList());
+    }
+
+    private static Map<String, Shape> lists(JoinedWorld world) {
+        try {
+            return world.members().get(0).engine().effects().all().stream()
+                    .collect(Collectors.groupingBy(
+                            ReportedEffect::list,
+                            TreeMap::new,
+                            Collectors.collectingAndThen(
+                                    Collectors.mapping(ReportedEffect::value, Collectors.toList()), Shape::of)));
+        } catch (IncompleteHistoryException tooMany) {
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * How a run has failed.
+ *
+ * @param symptom only serves to recognize the same failure in another run
+ * @param sinceFault from the first fault until the failure
+ * @param stall for which the application had made no progress when the test failed, counted from the recovery of the servers
+ * @param leastStall after a shorter stall, the failure can be an error that has reached the test, or a client can still wait to connect again
+ */
+public record Failure(
+        Source source, String symptom, Duration sinceFault, Duration stall, Duration leastStall, Set<Fact> facts)
+        implements Serializable {
+
+    /** Where a failure comes from. */
+    public enum Source {
+        /** The test has thrown any exception, or its command has ended with a status other than 0. */
+        TEST,
+        /** A check has found a doubled, reordered or invented effect, or another broken promise. */
+        BROKEN_PROMISE,
+        /** A check has waited in vain for an effect. */
+        MISSING_EFFECT,
+        /** An instance cannot start again, or its process has ended. */
+        DEAD_INSTANCE,
+        /** A check has no result, the test has aborted itself, or the testkit could not inject or undo a fault. */
+        NO_RESULT
+    }
+
+    /** Something that the failed run has. Each comparison is with the runs without faults. */
+    public enum Fact {
+        /** The history has a new finding, or a list has a doubled or reordered effect. */
+        WITNESS,
+        /** The fault has withheld the answer to a write, and the server has answered this write again. */
+        WRITE_REPEATED,
+        /** The servers have served this write more often. */
+        WRITE_SERVED_TWICE,
+        /** The fault has given a client an error, and no server has answered this call afterwards. */
+        CALL_GIVEN_UP,
+        /** Writes, effects or messages are missing. */
+        WORK_MISSING,
+        /** A message has gone to a new topic or queue, and no other message is lost or waits. */
+        DIVERTED,
+        /** The application has gone on with its work after the failure. Only a watched run can show this. */
+        LATE_WORK,
+        /** The test may have closed its application, so silence after the failure says nothing. */
+        MAY_BE_CLOSED,
+        /** A check of effects has begun while the fault lasted. */
+        CHECKED_EARLY,
+        /** The fault may have hit a call or a message of the test itself. This fact can be a guess, so it only leads to an unknown result. */
+        HIT_THE_TEST
+    }
+
+    /** Copies the set. */
+    public Failure {
+        facts = Set.copyOf(facts);
+    }
+
+    boolean has(Fact fact) {
+        return facts.contains(fact);
+    }
+
+    /** {@return whether the test has waited in vain} */
+    public boolean hasWaited() {
+        return stall.compareTo(leastStall) >= 0;
+    }
+}

@@ -1,0 +1,157 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_GIVEN_UP;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CHECKED_EARLY;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOSED;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WITNESS;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WORK_MISSING;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_REPEATED;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_SERVED_TWICE;
+
+import io.embeddedcluster.internal.explore.judge.Failure.Source;
+import io.embeddedcluster.internal.explore.judge.Observation.Faults;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Decides a case from its observations alone. A failed test has three harmless explanations, and a find must exclude all of them:
+ *
+ * <ol>
+ *   <li>The application has passed the error of the fault on to the test, as it may. Then the test fails at once, and the history has no witness.
+ *   <li>The test has judged before the application had finished. Then the application works on after the failure.
+ *   <li>The test fails now and then anyway. Then it also fails without the fault.
+ * </ol>
+ */
+public final class Judge {
+    /** A test that fails at random gets a false find in fewer than this share of its suspicions. */
+    private static final double MOST_CHANCE = 0.001;
+
+    private static final int LEAST_FAILURES = 3;
+
+    /** A failure that depends on a race gets this number of turns to come again, also when the time is over. */
+    private static final int LEAST_TURNS = 5;
+
+    private static final int MOST_TURNS = 30;
+
+    private static final Duration AT_ONCE = Duration.ofSeconds(1);
+
+    private Judge() {}
+
+    /** {@return what the first run suggests; a find needs {@link #confirm}} */
+    public static Decision suspect(Evidence evidence) {
+        Failure failure = evidence.first().failure();
+        Result result = resultOf(evidence.first(), evidence);
+        if (failure == null || failure.source() != Source.TEST || failure.hasWaited() || failure.has(HIT_THE_TEST)) {
+            return result;
+        }
+        if (failure.has(WRITE_REPEATED) && evidence.lacks(Experiment.UNSERVED)) {
+            return Experiment.UNSERVED;
+        }
+        return result == Result.FAULT_LASTED && evidence.lacks(Experiment.SHORTER) ? Experiment.SHORTER : result;
+    }
+
+    /** {@return whether the find that {@link #suspect} has returned holds} */
+    public static Decision confirm(Evidence evidence, Controls controls, boolean isTimeOver) {
+        List<Observation> repeats = evidence.repeats();
+        List<Observation> failed = failedRepeats(evidence);
+        if (!failed.isEmpty() && hasLateWork(failed.get(0))) {
+            List<Observation> held = evidence.of(Experiment.HELD_TEST);
+            if (held.isEmpty() && !failureOf(failed.get(0)).hasWaited()) {
+                return Experiment.HELD_TEST;
+            }
+            if (held.stream().noneMatch(run -> failsAlike(run, evidence) && !hasLateWork(run))) {
+                return Result.JUDGED_EARLY;
+            }
+        }
+        if (failed.size() >= LEAST_FAILURES && controls.chanceOf(failed.size(), repeats.size()) <= MOST_CHANCE) {
+            return resultOf(evidence.first(), evidence);
+        }
+        boolean isFlaky = controls.failedCount() > 0;
+        boolean isUnsteady = failed.size() < repeats.size();
+        if ((isFlaky && isUnsteady)
+                || repeats.size() >= MOST_TURNS
+                || (repeats.size() >= LEAST_TURNS && (failed.isEmpty() || (isTimeOver && (isFlaky || isUnsteady))))) {
+            return isFlaky ? Result.FLAKY : Result.NOT_REPEATED;
+        }
+        return failed.isEmpty() && needsWatch(failureOf(evidence.first()))
+                ? Experiment.WATCHED_REPEAT
+                : Experiment.REPEAT;
+    }
+
+    /** {@return the repeats in which the failure of the first run has come again} */
+    public static List<Observation> failedRepeats(Evidence evidence) {
+        return evidence.repeats().stream()
+                .filter(run -> failsAlike(run, evidence))
+                .toList();
+    }
+
+    /** {@return whether a run has the failure of the first run, and suggests a find too} */
+    public static boolean failsAlike(Observation run, Evidence evidence) {
+        return resultOf(run, evidence).isFind()
+                && failureOf(run).symptom().equals(failureOf(evidence.first()).symptom());
+    }
+
+    private static boolean needsWatch(Failure failure) {
+        return failure.source() == Source.TEST || failure.source() == Source.MISSING_EFFECT;
+    }
+
+    private static boolean hasLateWork(Observation run) {
+        return failureOf(run).has(LATE_WORK);
+    }
+
+    private static Failure failureOf(Observation run) {
+        return Objects.requireNonNull(run.failure());
+    }
+
+    private static Result resultOf(Observation run, Evidence evidence) {
+        Failure failure = run.failure();
+        if (failure == null) {
+            return switch (run.faults()) {
+                case NONE_CAME, ONLY_SOME_CAME -> Result.NOT_REACHED;
+                case HAD_NO_TARGET -> Result.NO_TARGET;
+                case STILL_LASTED -> Result.CUT_SHORT;
+                case WERE_UNDONE -> Result.PASSED;
+            };
+        }
+        if (failure.source() != Source.NO_RESULT && run.faults() == Faults.NONE_CAME) {
+            return Result.FLAKY;
+        }
+        if (failure.source() != Source.NO_RESULT && failure.has(HIT_THE_TEST)) {
+            return Result.REACHED_THE_TEST;
+        }
+        return switch (failure.source()) {
+            case NO_RESULT -> Result.UNKNOWN;
+            case BROKEN_PROMISE, DEAD_INSTANCE -> Result.VIOLATION;
+            case MISSING_EFFECT ->
+                failure.has(CHECKED_EARLY) && failure.has(MAY_BE_CLOSED) ? Result.FAULT_LASTED : undone(failure);
+            case TEST -> ofFailedTest(failure, run.faults(), evidence.of(Experiment.UNSERVED));
+        };
+    }
+
+    private static Result undone(Failure failure) {
+        return failure.has(DIVERTED) ? Result.DIVERTED : Result.DEADLINE;
+    }
+
+    private static Result ofFailedTest(Failure failure, Faults faults, List<Observation> unserved) {
+        boolean bearsError =
+                unserved.stream().anyMatch(run -> run.failure() == null && run.faults() == Faults.WERE_UNDONE);
+        if (bearsError && failure.has(WRITE_REPEATED)) {
+            return Result.VIOLATION;
+        }
+        boolean hasWitness = failure.has(WITNESS) || (failure.has(WRITE_SERVED_TWICE) && unserved.isEmpty());
+        boolean hasFinished = !failure.has(WORK_MISSING)
+                && !failure.has(CALL_GIVEN_UP)
+                && !(faults == Faults.STILL_LASTED && failure.has(MAY_BE_CLOSED));
+        if (hasWitness && hasFinished && !failure.has(DIVERTED)) {
+            return Result.VIOLATION;
+        }
+        if (failure.hasWaited()) {
+            return undone(failure);
+        }
+        return failure.sinceFault().compareTo(AT_ONCE) >= 0 ? Result.FAULT_LASTED : Result.NO_WITNESS;
+    }
+}

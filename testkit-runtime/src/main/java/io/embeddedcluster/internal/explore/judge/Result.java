@@ -1,0 +1,68 @@
+package io.embeddedcluster.internal.explore.judge;
+
+/** How a case has ended: the class of the result, and its one reason. */
+public enum Result implements Decision {
+    PASSED(Category.PASSED, "passed"),
+    VIOLATION(Category.VIOLATION, "violation"),
+    SAME_VIOLATION(Category.VIOLATION, "violation like an earlier case"),
+    DEADLINE(Category.DEADLINE, "still undone at the test's deadline"),
+    SAME_DEADLINE(Category.DEADLINE, "still undone like an earlier case"),
+    ACCEPTED(Category.ACCEPTED, "failed, and accepted"),
+    NOT_REPEATED(Category.UNKNOWN, "failed too seldom to blame the fault"),
+    FLAKY(Category.UNKNOWN, "the test also fails without a fault"),
+    NOT_IN_REAL_TIME(Category.UNKNOWN, "failed again and again, but not in the run that was to show it"),
+    REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call"),
+    NO_WITNESS(Category.UNKNOWN, "failed at once, perhaps because the test assumes that each call succeeds"),
+    FAULT_LASTED(Category.UNKNOWN, "the test gave up before the application could recover"),
+    JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),
+    DIVERTED(Category.UNKNOWN, "the application moved a message to another place"),
+    CUT_SHORT(Category.UNKNOWN, "the test passed before the fault was over"),
+    NO_TARGET(Category.UNKNOWN, "the fault had nothing to act on"),
+    NOT_REACHED(Category.UNKNOWN, "the moment did not come in this run"),
+    UNKNOWN(Category.UNKNOWN, "no result"),
+    NOT_TRIED(Category.NOT_TRIED, "not tried"),
+    SPARED(
+            Category.NOT_TRIED,
+            "left out, because the test itself seems to send this message; if the application sends it, use world.application");
+
+    /** The classes that the first line of a summary counts. */
+    public enum Category {
+        PASSED,
+        /** A fact that more time cannot mend. */
+        VIOLATION,
+        /** The fault was over, the test then waited as long as its author chose, and the work was still undone. */
+        DEADLINE,
+        /** The user has accepted the failure, and has given a reason. */
+        ACCEPTED,
+        UNKNOWN,
+        NOT_TRIED
+    }
+
+    private final Category category;
+    private final String words;
+
+    Result(Category category, String words) {
+        this.category = category;
+        this.words = words;
+    }
+
+    /** {@return the class of the result} */
+    public Category category() {
+        return category;
+    }
+
+    /** {@return the reason, as a summary prints it} */
+    public String words() {
+        return words;
+    }
+
+    /** {@return whether the case shows a bug of its own} */
+    public boolean isFind() {
+        return this == VIOLATION || this == DEADLINE;
+    }
+
+    /** {@return whether the case has passed or failed for certain} */
+    public boolean isJudged() {
+        return category != Category.UNKNOWN && category != Category.NOT_TRIED;
+    }
+}
