@@ -38,7 +38,7 @@ class CalibrationTest {
     private static String summaryOfGreen(Class<?> testCase, String... settings) {
         EngineExecutionResults results = run(testCase, settings);
         assertThat(failures(results)).isEmpty();
-        assertThat(summary(results)).contains("  1 passed\n");
+        assertThat(summary(results)).contains(" s: 1 passed, ");
         return summary(results);
     }
 

@@ -28,6 +28,9 @@ final class Explorations {
     /** In the JVM of the test, the runs without faults count against the time. So a limit of one second leaves only the first cases. */
     static final String WITHOUT_WORKERS = "embeddedcluster.explore.workers=0";
 
+    /** The summary has the whole report of each find, and no run shows it in real time. */
+    static final String ONLY_WARN = "embeddedcluster.explore.fail=none";
+
     private Explorations() {}
 
     static EngineExecutionResults run(Class<?> testCase, String... settings) {

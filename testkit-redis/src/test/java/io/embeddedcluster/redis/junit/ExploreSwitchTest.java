@@ -43,7 +43,7 @@ class ExploreSwitchTest {
         });
         assertThat(summaries(results))
                 .satisfiesExactly(
-                        summary -> assertThat(summary).contains("#aCounts: ", "  failed: lose-answer [1]"),
+                        summary -> assertThat(summary).contains("#aCounts: ", "  violation: lose-answer [1]"),
                         summary -> assertThat(summary)
                                 .contains(
                                         "#bNeedsTheFirstTest: not explored, because the test cannot be repeated from a known state",

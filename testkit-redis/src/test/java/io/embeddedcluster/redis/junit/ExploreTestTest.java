@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.ONLY_WARN;
 import static io.embeddedcluster.redis.junit.Explorations.WITHOUT_WORKERS;
 import static io.embeddedcluster.redis.junit.Explorations.cases;
 import static io.embeddedcluster.redis.junit.Explorations.counts;
@@ -66,7 +67,7 @@ class ExploreTestTest {
                                                         "Fault: just after INCR of key count (call 1), the answer of redis-1 was lost with its connection."),
                                         line -> assertThat(line)
                                                 .isEqualTo(
-                                                        "Cause: the server had served INCR of key count, but a client did not get the answer in time; then a client went on with INCR of key count; the servers have served 2 such requests, but only 1 without faults, as if a retry had repeated a request that took effect all the same."),
+                                                        "Cause: this run differs from the runs without faults: INCR of key count came 2 times instead of once."),
                                         line -> assertThat(line).isEmpty(),
                                         line -> assertThat(line).startsWith("To repeat it"),
                                         line -> assertThat(line).isEmpty(),
@@ -74,13 +75,13 @@ class ExploreTestTest {
                                                 .isEqualTo(
                                                         "world.faults().at(\"INCR of key count\").onCall(1).inject(\"lose-answer\");")));
         assertThat(summary(results))
-                .contains("  failed: lose-answer [1]\n", "  failed like an earlier case: close-after [1]");
+                .contains("  violation: lose-answer [1]\n", "  violation like an earlier case: close-after [1]");
         assertThat(failures(run(RepeatingTestCase.class)))
                 .singleElement()
                 .asString()
                 .contains("but was: \"2\"");
         JsonObject file = file(results);
-        assertThat(file.keySet()).containsExactly("format", "version", "test", "shard", "runs", "millis", "cases");
+        assertThat(file.keySet()).containsExactly("format", "version", "test", "shard", "runs", "millis", "untriedKinds", "cases");
         assertThat(file.get("version").getAsInt()).isOne();
         assertThat(file.getAsJsonArray("cases").get(0).toString())
                 .startsWith(
@@ -105,12 +106,8 @@ class ExploreTestTest {
     }
 
     @Test
-    void causeNamesTheWriteWhoseEffectAKillHasPrevented() {
-        assertThat(failures(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", WITHOUT_WORKERS)))
-                .singleElement()
-                .asString()
-                .contains(
-                        "when the fault came, worker-1 had already done SET of key mark, but not yet its next effect");
+    void causeNamesTheWriteThatAKillHasLeftBehind() {
+ assertThat(summary(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", ONLY_WARN))).contains("SET of key mark with an empty answer came once instead of never");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -137,7 +134,7 @@ class ExploreTestTest {
 
     @Test
     void runHasNoFindingOfACheckThatTheTestHasNotAskedFor() {
-        assertThat(failures(run(FilterTestCase.class, WITHOUT_WORKERS))).isEmpty();
+        assertThat(failures(run(FilterTestCase.class, WITHOUT_WORKERS))).allMatch(ExploreTestTest::isWithoutResult);
     }
 
     @EmbeddedRedis(cluster = false)
@@ -165,7 +162,7 @@ class ExploreTestTest {
         assertThat(failures(whole)).isEmpty();
         assertThat(summary(whole))
                 .contains("\nSADD\n  passed: lose-answer [1]")
-                .doesNotContain("not reached", "not tried");
+                .contains(" 0 unknown, 0 not tried.");
         assertThat(parts).containsExactlyInAnyOrderElementsOf(all);
     }
 
@@ -190,7 +187,7 @@ class ExploreTestTest {
 
         assertThat(failures(results)).singleElement().asString().contains("but was: \"2\"");
         assertThat(summary(results))
-                .contains("  1 failed\n", "  1 failed like an earlier case\n", "  passed: lose-request [1]");
+                .contains(" 2 violations, ", "  violation like an earlier case: ", "  passed: lose-request [1]");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -215,12 +212,16 @@ class ExploreTestTest {
         EngineExecutionResults asValue = run(ErrorAsValueTestCase.class, WITHOUT_WORKERS);
         EngineExecutionResults hasty = run(HastyTestCase.class);
 
-        assertThat(failures(direct)).isEmpty();
+        assertThat(failures(direct)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
-        assertThat(failures(asValue)).isEmpty();
-        assertThat(summary(asValue)).containsPattern("(own call|had finished): lose-answer \\[1]");
-        assertThat(failures(hasty)).isEmpty();
-        assertThat(summary(hasty)).contains("the test judged before the application had finished: outage [1]");
+        assertThat(failures(asValue)).allMatch(ExploreTestTest::isWithoutResult);
+ assertThat(summary(asValue)).contains("assumes that each call succeeds: lose-answer [1]");
+        assertThat(failures(hasty)).allMatch(ExploreTestTest::isWithoutResult);
+        assertThat(summary(hasty)).contains("the test gave up before the application could recover: outage [1]");
+    }
+
+    private static boolean isWithoutResult(Throwable failure) {
+        return String.valueOf(failure.getMessage()).contains("no case could be judged");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -265,7 +266,7 @@ class ExploreTestTest {
     void lostWriteOfTheTestItselfIsNoFind() {
         EngineExecutionResults results = run(SetupTestCase.class, WITHOUT_WORKERS);
 
-        assertThat(failures(results)).isEmpty();
+ assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(results)).contains("the fault reached the test's own call: lose-master [1]");
     }
 
@@ -307,9 +308,9 @@ class ExploreTestTest {
     void waitThatAFaultHasUsedUpIsNoFindAlthoughTheTestClosesItsApplication() {
         EngineExecutionResults results = run(ClosingTestCase.class, WITHOUT_WORKERS);
 
-        assertThat(failures(results)).isEmpty();
+ assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(results))
-                .contains("the test judged before the application had finished: very-late-answer [1]", "\nHint: ");
+                .contains("the test gave up before the application could recover: very-late-answer [1]");
     }
 
     @EmbeddedRedis(cluster = false)

@@ -76,7 +76,7 @@ class WorkersTest {
 
         assertThat(invocations(results)).containsExactly("without faults, in a worker");
         assertThat(failures(results)).isEmpty();
-        assertThat(summary(results)).contains("  3 passed\n");
+        assertThat(summary(results)).contains(" s: 3 passed, ");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -232,7 +232,7 @@ class WorkersTest {
         EngineExecutionResults inWorkers = run(TallyTestCase.class, TWO);
 
         assertThat(TallyTestCase.TALLIES).containsExactly(3, 1);
-        assertThat(summary(inWorkers)).contains("  1 passed\n").doesNotContain("The cases run");
+        assertThat(summary(inWorkers)).contains(" s: 1 passed, ").doesNotContain("The cases run");
     }
 
     @EmbeddedRedis(cluster = false)

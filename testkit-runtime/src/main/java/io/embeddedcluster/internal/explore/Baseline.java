@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import org.jspecify.annotations.Nullable;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import java.io.Serializable;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.Set;
  * @param atEnd the work until the test method has ended
  * @param population the members and sessions at this time
  * @param atRest the work until the application has come to rest
- * @param background the steps, topics and queues that an idle application still adds to, as a heartbeat does; only known with skipped time
+ * @param background the steps, topics and queues that an idle application still adds to, as a heartbeat does; null if the run had no time to learn them
  * @param unusedLinks the links through which no request has passed
  */
 record Baseline(
@@ -27,7 +28,7 @@ record Baseline(
         Work atEnd,
         int population,
         Work atRest,
-        Set<String> background,
+        @Nullable Set<String> background,
         Traces traces,
         boolean hasInstances,
         List<String> unusedLinks,

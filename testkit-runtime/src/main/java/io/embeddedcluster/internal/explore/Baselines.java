@@ -40,7 +40,11 @@ record Baselines(Baseline first, Baseline second) implements Serializable {
     }
 
     boolean isBackground(String name) {
-        return both().anyMatch(run -> run.background().contains(name));
+        return both().map(Baseline::background).anyMatch(names -> names != null && names.contains(name));
+    }
+
+    boolean knowsBackground() {
+        return both().anyMatch(run -> run.background() != null);
     }
 
     /** {@return the kinds of faults that the test gives no chance, each with its reason} */

@@ -97,14 +97,12 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                         && isBehind(kind.getKey(), kind.getValue().isExact()))
                 .map(Map.Entry::getKey);
         Stream<String> ofMessages = baselines.second().atEnd().messages().keySet().stream()
-                .filter(name -> !baselines.isBackground(name)
-                        && work.messagesOf(name).storedCount()
-                                < usualMessages(name).orElse(0));
+                .filter(this::lacksMessages);
         return Stream.concat(ofSteps, ofMessages).toList();
     }
 
-    private OptionalLong usualMessages(String name) {
-        return baselines.agreed(run -> run.atEnd().messagesOf(name).storedCount());
+    private boolean lacksMessages(String name) {
+        return !baselines.isBackground(name) && work.messagesOf(name).storedCount() < baselines.agreed(run -> run.atEnd().messagesOf(name).storedCount()).orElse(0);
     }
 
     private OptionalLong usualSteps(String kind) {
@@ -117,13 +115,23 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 && work.count(kind) < (isExact ? usualSteps(kind).orElse(least) : least);
     }
 
-    /** {@return whether a kind of step has come more often} */
-    boolean isSurplus(String kind) {
-        return work.steps().containsKey(kind)
-                && work.steps().get(kind).isExact()
-                && !baselines.isBackground(kind)
-                && baselines.least(run -> run.atEnd().count(kind)) > 0
-                && work.count(kind) > usualSteps(kind).orElse(Long.MAX_VALUE);
+    /**
+     * Returns whether a write, an effect or a message has come more often. If the heartbeats are not known, any write can be a heartbeat.
+     *
+     * @param withheld the kinds of the writes whose answer a fault has withheld; they count in any case
+     */
+    boolean hasSurplus(List<String> withheld) {
+        Map<String, Long> writes = work.writes();
+        return writes.keySet().stream()
+                .filter(name -> baselines.knowsBackground()
+                        || name.startsWith(FaultType.EFFECT + " ")
+                        || withheld.stream().anyMatch(kind -> kind.equals(name) || kind.endsWith(" of " + name)))
+                .anyMatch(name -> isSurplus(name, writes.getOrDefault(name, 0L)));
+    }
+
+    private boolean isSurplus(String write, long count) {
+        long usual = baselines.agreed(run -> run.atRest().writes().getOrDefault(write, 0L)).orElse(0);
+        return !baselines.isBackground(write) && usual > 0 && count > usual;
     }
 
     /** {@return the usual topics and queues in which more messages wait} */
@@ -185,24 +193,13 @@ record Differences(Baselines baselines, Work work, Traces traces) {
 
     /** {@return the usual steps, topics and queues with other numbers} */
     List<String> otherNumbers() {
-        Stream<String> ofSteps = baselines.second().atEnd().steps().entrySet().stream()
-                .filter(kind -> isBehind(
-                                kind.getKey(),
-                                kind.getValue().isExact() && kind.getValue().isWork())
-                        || (kind.getValue().isWork() && isSurplus(kind.getKey())))
-                .map(kind -> ofSteps(
-                        kind.getKey(),
-                        work.count(kind.getKey()),
-                        kind.getValue().count()));
-        Stream<String> ofMessages = baselines.second().atEnd().messages().keySet().stream()
-                .filter(name -> !baselines.isBackground(name)
-                        && usualMessages(name).orElse(0) > 0
-                        && usualMessages(name).getAsLong()
-                                != work.messagesOf(name).storedCount())
-                .map(name -> ofMessages(
-                        name,
-                        work.messagesOf(name).storedCount(),
-                        usualMessages(name).getAsLong()));
+        Work usual = baselines.second().atRest();
+        Stream<String> ofMessages = usual.messages().keySet().stream()
+                .filter(name -> lacksMessages(name) || isSurplus(name, work.messagesOf(name).storedCount()))
+                .map(name -> ofMessages(name, work.messagesOf(name).storedCount(), usual.messagesOf(name).storedCount()));
+        Stream<String> ofSteps = usual.steps().entrySet().stream()
+                .filter(kind -> isBehind(kind.getKey(), kind.getValue().isExact() && kind.getValue().isWork()) || isSurplus(kind.getKey(), work.count(kind.getKey())))
+                .map(kind -> ofSteps(kind.getKey(), work.count(kind.getKey()), kind.getValue().count()));
         return Stream.concat(ofMessages, ofSteps).toList();
     }
 

@@ -78,10 +78,7 @@ public record Exploration(
                         calibrated.remark().stream(),
                         workers.stream().flatMap(given -> given.remark().stream()),
                         search.remarks().stream(),
-                        spec.exceptAnywhere().stream()
-                                .filter(name -> all.stream().noneMatch(planned -> Plan.isNamed(planned, name)))
-                                .map(name -> "No fault or moment of this test has \"" + name + "\" in its name, so "
-                                        + ExplorationSpec.EXCEPT + " leaves out nothing for it."),
+                        idleExceptions(all).stream(),
                         earlier.damage().stream())
                 .flatMap(some -> some)
                 .toList();
@@ -100,6 +97,11 @@ public record Exploration(
                 calibrated.second().page(),
                 search.failuresOfWorkers(),
                 Optional.of(baselines.second().time()).filter(any -> !calibrated.hasRunInOwnJvm()));
+    }
+
+    private Optional<String> idleExceptions(List<Case> all) {
+        List<String> idle = spec.exceptAnywhere().stream().filter(name -> all.stream().noneMatch(planned -> Plan.isNamed(planned, name))).toList();
+        return Optional.of("This test has no fault or moment for these names of " + ExplorationSpec.EXCEPT + ": " + String.join(", ", idle) + ".").filter(any -> !idle.isEmpty());
     }
 
     private List<Case> ofShard(List<Case> cases) {

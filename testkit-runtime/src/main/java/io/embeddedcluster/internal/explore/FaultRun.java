@@ -35,9 +35,9 @@ final class FaultRun extends Run {
     /** The testkit interrupts a test that has no deadline of its own after this time, and twice the time of a run without faults. */
     private static final Duration LONGEST_TEST = Duration.ofMinutes(5);
 
-    private static final Duration LONGEST_WATCH = Duration.ofMinutes(2);
+    private static final Duration LONGEST_WATCH = Duration.ofSeconds(90);
 
-    /** A watch lasts at most so long in real time, and twice as long as the clients wait before they connect again. */
+    /** If the clock does not jump, a watch lasts so long, and twice as long as the clients wait before they connect again. */
     private static final Duration REAL_WATCH = Duration.ofSeconds(2);
 
     private final Case planned;
@@ -184,8 +184,8 @@ final class FaultRun extends Run {
                     senders) {
                 Optional<Thrown> ofTest = failure.map(this::thrownByTest);
                 Optional<Thrown> ofFaults = undoFaults();
-                if (ofTest.isEmpty() && ofFaults.isEmpty() && trial.mayLeaveClients()) {
-                    new Rest(world.moments(), log).await((int) baselines.least(Baseline::population));
+                if (ofTest.isEmpty() && ofFaults.isEmpty()) {
+                    awaitRest();
                 }
                 Optional<Thrown> thrown =
                         deadProcess().or(() -> ofFaults).or(() -> ofTest).or(this::brokenPromise);
@@ -194,6 +194,12 @@ final class FaultRun extends Run {
                 }
                 end(Outcome.observed(
                         new Observed(new Observation(faultsAtEnd(), null), "", notesOfPassedTest(), elapsed()), ""));
+            }
+        }
+
+        private void awaitRest() {
+            if (trial.mayLeaveClients()) {
+                new Rest(world.moments(), log).await((int) baselines.least(Baseline::population));
             }
         }
 
@@ -288,9 +294,9 @@ final class FaultRun extends Run {
             FailedTest failed = new FailedTest(
                     trial, thrown.source(), thrown.exception(), thrown.nanos(), fired(), log, differences);
             Failure failure =
-                    failed.observe(senders.mayHaveHitTheTest(failed.hits().toList()), watch());
+                    failed.observe(senders.mayHaveHitTheTest(times.hits().toList()), watch());
             Optional<Thrown> unusedLaterDeath = deadProcess();
-            boolean lasted = !fired().isEmpty() && failed.sinceRecovery().isZero();
+            boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
             Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);
             Observed observed = new Observed(observation, failed.signature(), differences.newDestinations(), time);
             if (showing == null || !Judge.failsAlike(observation, showing.evidence())) {
@@ -308,7 +314,7 @@ final class FaultRun extends Run {
                     || (experiment != Experiment.WATCHED_REPEAT && experiment != Experiment.HELD_TEST)) {
                 return OptionalLong.empty();
             }
-            Rest.idle(
+            boolean unusedHasJumped = Rest.idle(
                     LONGEST_WATCH,
                     REAL_WATCH.plus(world.moments().reconnectPause().multipliedBy(2)));
             return OptionalLong.of(System.nanoTime());

@@ -32,14 +32,14 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
     AssertionError report(Result result, String when) {
         String[] parts = anomaly().map(story -> story.split(": ", 2)).orElse(new String[] {consequence()});
         String times = result == Result.DEADLINE
-                ? "The test gave up " + failed.sinceFault().toSeconds() + " s after the fault, and "
-                        + failed.sinceRecovery().toSeconds() + " s after the servers had recovered. "
+                ? "The test gave up " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
+                        + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
                 : "";
         String lines = parts[0].replaceFirst("\\.$", "") + ". " + times + "Found in " + when + ".\nFault: "
-                + failed.hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
+                + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
                 + cause(Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", ""))) + ".";
         AssertionError report = new AssertionError(
-                failed.log().withClientNames(lines) + "\n\n" + failed.trial().repetition(planned.aims(), needsCheck()),
+                failed.times().log().withClientNames(lines) + "\n\n" + failed.trial().repetition(planned.aims(), needsCheck()),
                 failed.exception());
         report.setStackTrace(failed.exception().getStackTrace());
         return report;
@@ -144,7 +144,7 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
 
     /** {@return the first request that a server has refused after a lost answer about the same key or znode, unless it has refused such a request before} */
     private Optional<String> firstRefusal() {
-        return failed.hits()
+        return failed.times().hits()
                 .findFirst()
                 .filter(Hit::withholdsAnswerToWrite)
                 .flatMap(hit -> world().timeline().operations().stream()

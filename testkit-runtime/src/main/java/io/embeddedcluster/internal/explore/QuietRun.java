@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import org.jspecify.annotations.Nullable;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.engine.Note;
@@ -142,7 +143,7 @@ public final class QuietRun extends Run {
             new Rest(world.moments(), log).await(0);
         }
         Work atRest = Work.of(world, log, System.nanoTime());
-        Set<String> background = SkippedTime.hasAgent() && !title.isEmpty() ? background(world, log, atRest) : Set.of();
+        Set<String> background = SkippedTime.hasAgent() && !title.isEmpty() ? background(world, log, atRest) : null;
         List<String> unusedLinks = world.links().stream()
                 .map(ClusterParts::of)
                 .filter(link -> !(link.engine() instanceof ApplicationEngine)
@@ -165,9 +166,11 @@ public final class QuietRun extends Run {
                 world.seed());
     }
 
-    /** {@return the steps, topics and queues that still grow while the application is idle} */
-    private static Set<String> background(JoinedWorld world, StepLog log, Work atRest) {
-        Rest.idle(IDLE, REAL_IDLE);
+    /** {@return the steps, topics and queues that still grow while the application is idle; null if the clock does not jump} */
+    private static @Nullable Set<String> background(JoinedWorld world, StepLog log, Work atRest) {
+        if (!Rest.idle(IDLE, REAL_IDLE)) {
+            return null;
+        }
         Work later = Work.of(world, log, System.nanoTime());
         return Stream.concat(
                         later.steps().keySet().stream().filter(kind -> later.count(kind) > atRest.count(kind)),

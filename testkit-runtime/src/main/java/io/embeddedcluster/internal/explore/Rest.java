@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import java.util.function.Supplier;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.StepLog;
@@ -18,6 +19,9 @@ record Rest(Moments moments, StepLog log) {
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(15);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
+    /** A clock that is not so many times faster than real time counts as a clock that does not jump. */
+    private static final int LEAST_GAIN = 3;
+
     /** Waits until this many members and sessions are back, and the application is quiet. */
     void await(int population) {
         if (population > 0 && !moments.areBack(population)) {
@@ -31,14 +35,14 @@ record Rest(Moments moments, StepLog log) {
                         Collections.min(List.of(log.sinceWork(), Duration.ofNanos(System.nanoTime() - beginNanos)))));
     }
 
-    /** Lets time pass, until one of two limits: on the clock of this JVM, and in real time. */
-    static void idle(Duration onClock, Duration inRealTime) {
-        long endMillis = Run.realMillis() + inRealTime.toMillis();
-        boolean unusedIsOver = Polling.askEvery(
-                BETWEEN_LOOKS,
-                "the application has been idle",
-                onClock,
-                () -> Run.realMillis() >= endMillis,
-                Boolean::booleanValue);
+    /** Lets time pass on the clock of this JVM. If the clock does not jump, only the real time passes, and the result is false. */
+    static boolean idle(Duration onClock, Duration inRealTime) {
+        long beginNanos = System.nanoTime();
+        long beginMillis = Run.realMillis();
+        Supplier<Boolean> isTooSlow = () -> {
+            Duration real = Duration.ofMillis(Run.realMillis() - beginMillis);
+            return real.compareTo(inRealTime) >= 0 && System.nanoTime() - beginNanos < real.toNanos() * LEAST_GAIN;
+        };
+        return !Polling.askEvery(BETWEEN_LOOKS, "the application has been idle", onClock, isTooSlow, Boolean::booleanValue);
     }
 }

@@ -29,17 +29,7 @@ class ExploreCommandTest {
     @TempDir
     private Path folder;
 
-    private record Result(int status, String output) {
-
-        int runCount() {
-            return Integer.parseInt(Pattern.compile("(\\d+) runs in ")
-                    .matcher(output)
-                    .results()
-                    .findFirst()
-                    .orElseThrow()
-                    .group(1));
-        }
-    }
+    private record Result(int status, String output) {}
 
     /** The test of a user. It sends its first argument to Redis until it gets an answer, and compares the answer. */
     static final class Program {
@@ -68,7 +58,8 @@ class ExploreCommandTest {
                                 : 3);
             }
             if (reply.equals(":2")) {
-                throw new AssertionError("the count is " + reply);
+                System.out.println("a connection error, and a timeout");
+ throw new IllegalStateException("the count is " + reply);
             }
         }
 
@@ -123,8 +114,7 @@ class ExploreCommandTest {
                         "the count is :2. Found in run 4",
                         "\nFault: just after INCR of key count (call 1), ",
                         "\n--fault \"lose-answer at INCR of key count, call 1\"\n")
-                // A silence of some seconds raises a suspicion, and no test may assert an upper bound on real time.
-                .containsPattern("  (passed|failed, but not again): lose-request \\[1]");
+                .contains("  passed: lose-request [1]");
         assertThat(program(List.of("merge", folder.toString()))).satisfies(merged -> {
             assertThat(merged.status()).isOne();
             assertThat(merged.output()).contains("\nFind: the command ended with status 1");
@@ -150,8 +140,9 @@ class ExploreCommandTest {
     void errorThatReachesTheCommandIsNoFind() throws Exception {
         Result result = explore("INCR count", "gives-up", "--parallel", "3");
 
-        assertThat(result.status()).isZero();
-        assertThat(result.output()).contains("  3 the fault reached the test's own call\n");
+        assertThat(result.status()).isOne();
+        assertThat(result.output()).contains("no case could be judged: failed at once, perhaps because the test assumes that each call succeeds (3).").doesNotContain("Fault: ");
+        assertThat(program(List.of("merge", folder.toString())).status()).isOne();
     }
 
     @Test
@@ -166,11 +157,10 @@ class ExploreCommandTest {
         Result merged = program(List.of("merge", folder.toString()));
 
         assertThat(merged.status()).isZero();
-        // On a slow machine, a silent run is a suspect, and further runs clear it. So the number of runs varies.
+        
         assertThat(merged.output())
-                .contains(": 3 cases, " + (first.runCount() + second.runCount()) + " runs in ")
-                .contains("close-after [1]", "lose-request [1]", "lose-answer [1]")
-                .doesNotContain("not tried", "not reached");
+                .contains(": 3 cases in ", " s: 3 passed, ")
+                .contains("close-after [1]", "lose-request [1]", "lose-answer [1]");
     }
 
     @Test
@@ -185,6 +175,8 @@ class ExploreCommandTest {
         assertThat(explore("PING", "retries").output()).contains("the test has no moment for a fault");
         assertThat(explore("PING", "retries", "--shard", "3/2").output()).startsWith("shard: 3/2 (expected: ");
         assertThat(explore("PING", "retries", "--parallel", "0").output()).startsWith("--parallel: 0 (expected: ");
+        assertThat(explore("PING", "retries", "--fail", "often").output()).startsWith("fail: often (expected: ");
+        assertThat(explore("PING", "retries", "--accepted", "no-such-file").output()).startsWith("--accepted: no-such-file (expected: ");
         assertThat(explore("PING", "retries", "--fault", "meteor").output())
                 .startsWith("fault: \"meteor\" (expected: ");
     }

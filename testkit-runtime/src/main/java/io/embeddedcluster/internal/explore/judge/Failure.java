@@ -36,8 +36,8 @@ public record Failure(
         WITNESS,
         /** The fault has withheld the answer to a write, and the server has answered this write again. */
         WRITE_REPEATED,
-        /** The servers have served this write more often. */
-        WRITE_SERVED_TWICE,
+        /** A write or an effect that is no heartbeat has come more often. */
+        SURPLUS,
         /** The fault has given a client an error, and no server has answered this call afterwards. */
         CALL_GIVEN_UP,
         /** Writes, effects or messages are missing. */

@@ -9,7 +9,7 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOS
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WITNESS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WORK_MISSING;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_REPEATED;
-import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_SERVED_TWICE;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.SURPLUS;
 
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.explore.judge.Observation.Faults;
@@ -142,7 +142,7 @@ public final class Judge {
         if (bearsError && failure.has(WRITE_REPEATED)) {
             return Result.VIOLATION;
         }
-        boolean hasWitness = failure.has(WITNESS) || (failure.has(WRITE_SERVED_TWICE) && unserved.isEmpty());
+        boolean hasWitness = failure.has(WITNESS) || (failure.has(SURPLUS) && unserved.isEmpty());
         boolean hasFinished = !failure.has(WORK_MISSING)
                 && !failure.has(CALL_GIVEN_UP)
                 && !(faults == Faults.STILL_LASTED && failure.has(MAY_BE_CLOSED));

@@ -58,7 +58,7 @@ class JudgeTest {
             TEST           | WERE_UNDONE  | 30 | 29 | ''                                  | DEADLINE
             TEST           | WERE_UNDONE  | 30 | 29 | WITNESS WORK_MISSING                | DEADLINE
             TEST           | WERE_UNDONE  | 30 | 29 | CALL_GIVEN_UP                       | DEADLINE
-            TEST           | WERE_UNDONE  | 30 | 29 | WRITE_SERVED_TWICE                  | VIOLATION
+            TEST           | WERE_UNDONE  | 30 | 29 | SURPLUS                             | VIOLATION
             TEST           | WERE_UNDONE  | 30 | 29 | DIVERTED WORK_MISSING               | DIVERTED
             TEST           | WERE_UNDONE  | 30 | 29 | HIT_THE_TEST                        | REACHED_THE_TEST
             TEST           | NONE_CAME    | 0  | 0  | WITNESS                             | FLAKY
@@ -85,7 +85,7 @@ class JudgeTest {
 
     @Test
     void repeatedWriteIsToBlameIfTheTestBearsTheSameErrorWithoutTheWrite() {
-        Observation atOnce = failed(Source.TEST, Faults.WERE_UNDONE, 0, 0, "WRITE_REPEATED WRITE_SERVED_TWICE");
+        Observation atOnce = failed(Source.TEST, Faults.WERE_UNDONE, 0, 0, "WRITE_REPEATED SURPLUS");
         Evidence evidence = of(atOnce, Experiment.UNSERVED);
 
         assertThat(Judge.suspect(evidence)).isEqualTo(Experiment.UNSERVED);

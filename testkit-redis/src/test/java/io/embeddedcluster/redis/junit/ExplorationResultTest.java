@@ -1,0 +1,81 @@
+package io.embeddedcluster.redis.junit;
+
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
+import redis.clients.jedis.RedisClient;
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.failures;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.redis.RedisCluster;
+
+/** What makes an exploration green or red. */
+@Timeout(300)
+@Tag("slow")
+class ExplorationResultTest {
+    private static final String FAIL = "embeddedcluster.explore.fail=";
+
+    @Test
+    void firstLineCountsTheCasesAndAWriteThatTheTestHasMissedIsANote() {
+        EngineExecutionResults results = run(CarelessTestCase.class);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(summary(results).lines().findFirst().orElseThrow().replaceAll(".*#| in \\d+ s", ""))
+                .isEqualTo("test: 2 cases: 2 passed, 0 violations, 0 deadlines, 0 unknown, 0 not tried. 1 note. Not tried at all: kills and pauses of the application,"
+                        + " because the test has no world.application; the link db, because no client has used it.");
+        assertThat(summary(results)).contains("\nNote: after lose-answer at the middle INCR of key count, INCR of key count came 2 times instead of once.\n");
+        assertThat(failures(run(CarelessTestCase.class, FAIL + "violation,note"))).singleElement().asString().contains("the settings let notes fail the build.\nNote: ");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class CarelessTestCase {
+        @ExploreTest(except = {"close", "late", "outage", "restart", "loading", "then"})
+        void test(World world, RedisCluster redis) {
+            world.link("db", redis.addresses());
+            retrying(redis, client -> client.incr("count"));
+        }
+    }
+
+    @Test
+    void explorationWithoutAJudgedCaseFails() {
+        assertThat(failures(run(DirectTestCase.class))).singleElement().asString().contains("no case could be judged: the fault reached the test's own call (1).");
+        assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=INCR"))).singleElement().asString().contains("no case could be judged, because none is left");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class DirectTestCase {
+        @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisClient client) {
+            assertThat(client.incr("count")).isOne();
+        }
+    }
+
+    @Test
+    void acceptedFindDoesNotFail() {
+        EngineExecutionResults results = run(AcceptedTestCase.class);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(summary(results)).contains(" 0 violations, 0 deadlines, 1 accepted, ");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class AcceptedTestCase {
+        @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            counts(redis);
+        }
+    }
+
+    @Test
+    void wrongSettingsAreRefused() {
+        assertThat(failures(run(CarelessTestCase.class, FAIL + "always")).get(0)).hasMessageContaining("fail: always (expected: ");
+        assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=a,,b")).get(0)).hasMessageContaining("except: \"a,,b\" (expected: ");
+    }
+}

@@ -1,0 +1,206 @@
+package io.embeddedcluster.redis.junit;
+
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.params.SetParams;
+import static io.embeddedcluster.redis.junit.Explorations.ONLY_WARN;
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.redis.RedisCluster;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A bug is found however its test waits and fails, and whatever else the application does. */
+@Timeout(300)
+@Tag("comparison")
+class FoundBugsTest {
+    private static final String ONLY_LOST_ANSWERS = "embeddedcluster.explore.except=close,late,outage,request,restart,loading,then,GET";
+
+    private static String explore(Class<?> testCase) {
+        return summary(run(testCase, ONLY_WARN, ONLY_LOST_ANSWERS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {GaugeTestCase.class, FutureTestCase.class, LatchTestCase.class})
+    void lossIsFoundBehindAnyWait(Class<?> testCase) {
+        assertThat(explore(testCase)).contains("  violation: lose-answer [2]", "message \"hat\" was taken from orders for client #1, but the answer never left the server");
+    }
+
+    static class GaugeTestCase extends Shop {
+        @ExploreTest(except = "SET")
+        void test(RedisCluster redis) {
+            every(Duration.ofSeconds(2), client -> client.set("gauge", Integer.toString(shipped.size())));
+            popAndShip(() -> {});
+            redis.await().until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+        }
+    }
+
+    static class FutureTestCase extends Shop {
+        @ExploreTest
+        void test() throws Exception {
+            CompletableFuture<Boolean> done = new CompletableFuture<>();
+            popAndShip(() -> done.complete(true));
+            assertThat(done.get(15, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    static class LatchTestCase extends Shop {
+        @ExploreTest
+        @Timeout(10)
+        void test() throws InterruptedException {
+            CountDownLatch done = new CountDownLatch(1);
+            popAndShip(done::countDown);
+            done.await();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {HeartbeatTestCase.class, OwnExceptionTestCase.class})
+    void doubleCountIsAViolation(Class<?> testCase) {
+        assertThat(explore(testCase)).contains(" 1 violation, 0 deadlines, ", "INCR of key count came 2 times instead of once");
+    }
+
+    static class HeartbeatTestCase extends Shop {
+        @ExploreTest(except = "SET")
+        void test(RedisCluster redis) {
+            every(Duration.ofMillis(200), client -> client.set("alive", "yes"));
+            counts(redis);
+        }
+    }
+
+    static class OwnExceptionTestCase extends Shop {
+        @ExploreTest
+        void test(RedisCluster redis) {
+            retrying(redis, client -> {
+                if (client.incr("count") != 1) {
+                    throw new IllegalStateException("the connection has counted twice, which is an error");
+                }
+            });
+        }
+    }
+
+    @Test
+    void lockThatRefusesItsOnlyClientIsAViolation() {
+        assertThat(explore(LockTestCase.class)).contains(" 1 violation, ", "SET of key lock with an empty answer came once instead of never");
+    }
+
+    static class LockTestCase extends Shop {
+        @ExploreTest(except = "DEL")
+        void test(RedisCluster redis) {
+            retrying(redis, client -> assertThat(client.set("lock", "me", SetParams.setParams().nx().ex(30))).as("held by another").isNotNull());
+            retrying(redis, client -> client.del("lock"));
+        }
+    }
+
+    @Test
+    void lossThatDependsOnARaceIsFound() {
+        assertThat(explore(RaceTestCase.class)).contains("still undone at the test's deadline: lose-answer")
+ .containsPattern("The test gave up \\d+ s after the fault, and \\d+ s after the servers had recovered");
+    }
+
+    /** Every second error of the worker costs an order. */
+    static class RaceTestCase extends Shop {
+        private static final AtomicInteger ERRORS = new AtomicInteger();
+
+        @ExploreTest
+        void test(RedisCluster redis) {
+            List<String> open = new CopyOnWriteArrayList<>(ORDERS);
+            every(Duration.ofMillis(100), client -> open.stream().findFirst().ifPresent(order -> {
+                open.remove(order);
+                try {
+                    client.sadd("shipped", order);
+                    shipped.add(order);
+                } catch (JedisException failed) {
+                    if (ERRORS.incrementAndGet() % 2 == 0) {
+                        open.add(order);
+                    }
+                }
+            }));
+            redis.await().atMost(Duration.ofSeconds(10)).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+        }
+    }
+
+    @Test
+    void twoBugsBehindOneWaitAreTwoFinds() {
+        assertThat(explore(TwoBugsTestCase.class).lines().filter(line -> line.startsWith("Fault: ")))
+                .anyMatch(line -> line.contains("LPOP"))
+                .anyMatch(line -> line.contains("SADD"))
+                .hasSize(2);
+    }
+
+    static class TwoBugsTestCase extends Shop {
+        @ExploreTest(except = "HSET")
+        void test(RedisCluster redis) {
+            every(Duration.ofMillis(100), client -> Optional.ofNullable(client.lpop("orders")).ifPresent(order -> {
+                client.sadd("paid", order);
+                client.hset("parcels", order, "packed");
+                shipped.add(order);
+            }));
+            redis.await().atMost(Duration.ofSeconds(10)).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+        }
+    }
+
+    @Test
+    void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
+        assertThat(summary(run(SurplusTestCase.class, ONLY_WARN))).contains("  violation: kill-instance-after [2]", "EFFECT shipped came 5 times instead of 3");
+        assertThat(summary(run(HastyTestCase.class, ONLY_WARN))).contains(" 0 violations, 0 deadlines, ", "the application still worked after the test had judged: kill-instance-after");
+    }
+
+    /** After each start, the worker ships all orders. */
+    abstract static class Forgetful extends Shop {
+        abstract void judge(List<String> seen);
+
+        @ExploreTest(except = {"before", "pause", "add", "restart", "expire", "LRANGE", "then"})
+        void test(World world) {
+            world.application("shipper", 1, instance -> {
+                Consumer<String> ship = instance.guard("shipped", shipped::add);
+                Thread worker = new Thread(() -> {
+                    try (Jedis client = new Jedis(HostAndPort.from(instance.properties().getProperty("redis.nodes")))) {
+                        for (String order : client.lrange("orders", 0, -1)) {
+                            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+                            ship.accept(order);
+                        }
+                    }
+                });
+                worker.start();
+                return worker::join;
+            });
+            world.await().until("enough orders are shipped", () -> shipped.size() >= ORDERS.size());
+            judge(List.copyOf(shipped));
+        }
+    }
+
+    static class SurplusTestCase extends Forgetful {
+        @Override
+        void judge(List<String> seen) {
+            assertThat(seen).doesNotHaveDuplicates();
+        }
+    }
+
+    static class HastyTestCase extends Forgetful {
+        @Override
+        void judge(List<String> seen) {
+            assertThat(seen).containsAll(ORDERS);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.StepLog;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+/**
+ * Relates the time of a failure to the faults and the steps of its run.
+ *
+ * @param nanos when the test has failed, as {@link System#nanoTime} has it
+ * @param fired the faults that have come, oldest first
+ * @param reconnectPause of the usual clients
+ */
+record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines baselines, Duration reconnectPause) {
+
+    /** An error of a fault reaches a test sooner than this, even if a client first runs into its timeout of two seconds. */
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
+
+    Stream<Hit> hits() {
+        return fired.stream().flatMap(fault -> fault.hit().stream());
+    }
+
+    Duration sinceFault() {
+        return until(hits().mapToLong(Hit::nanos).findFirst().orElse(nanos));
+    }
+
+    /** {@return for how long the servers had been whole again when the test failed; zero if a fault still lasted} */
+    Duration sinceRecovery() {
+        return fired.stream().map(fault -> until(fault.recoveredNanos().orElse(nanos))).min(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    }
+
+    private Duration until(long earlierNanos) {
+        return Duration.ofNanos(Math.max(0, nanos - earlierNanos));
+    }
+
+    /** A step is progress if it brings the run nearer to a run without faults. So a heartbeat or a loop soon stops to count. */
+    Duration stall() {
+        Stream<Duration> sinceSteps = work().flatMap(kind -> kind.firstNanos().stream().limit(usualCount(kind)).filter(time -> time - nanos <= 0)).map(this::until);
+        return Stream.concat(Stream.of(sinceRecovery()), sinceSteps).min(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    private Stream<StepLog.Kind> work() {
+        return log.kinds().stream().filter(kind -> kind.isWork() && !baselines.isBackground(kind.name()));
+    }
+
+    private long usualCount(StepLog.Kind kind) {
+        return baselines.least(run -> run.atEnd().count(kind.name()));
+    }
+
+    /** If a fault breaks the connection of the test, the test can meet the error only after its usual pause. */
+    Duration leastStall() {
+        boolean cutsConnection = hits().anyMatch(hit -> !hit.faultType().traits().contains(FaultType.Trait.NEEDS_NO_RECONNECT));
+        return SHORTEST_WAIT
+                .plus(cutsConnection ? reconnectPause : Duration.ZERO)
+                .plus(hits().anyMatch(Hit::reachesOtherClients) ? baselines.usualGap() : Duration.ZERO);
+    }
+
+    boolean hasWaited() {
+        return stall().compareTo(leastStall()) >= 0;
+    }
+
+    /** {@return whether a server has served the request of a fault again, after the last fault and before the failure} */
+    boolean isAnsweredLater(Hit hit) {
+        long lastFaultNanos = hits().mapToLong(Hit::nanos).reduce((earlier, later) -> later).orElseThrow();
+        return log.kinds().stream()
+                .filter(kind -> hit.steps().contains(kind.name().replace(StepLog.IN_VAIN, "")))
+                .anyMatch(kind -> kind.countUntil(nanos) > kind.countUntil(lastFaultNanos));
+    }
+
+    /**
+     * Returns whether work has come after the failure, and has then ended. Steps that go on into the last third of the watch are a heartbeat or a loop. A write
+     * can also be a slow heartbeat, so it counts only if it was still due, or if the test has not waited and the heartbeats are known.
+     */
+    boolean hasLateWork(long watchedUntilNanos) {
+        long lastThirdNanos = watchedUntilNanos - (watchedUntilNanos - nanos) / 3;
+        boolean countsEachWrite = baselines.knowsBackground() && !hasWaited();
+        return log.kinds().stream()
+                .filter(kind -> kind.isWork() && kind.cameAfter(nanos) && !kind.cameAfter(lastThirdNanos))
+                .anyMatch(kind -> kind.isEffect()
+                        || kind.role() == RequestRole.RECEIVES
+                        || kind.role() == RequestRole.DELIVERS
+                        || countsEachWrite
+                        || kind.countUntil(nanos) < usualCount(kind));
+    }
+}

@@ -1,0 +1,58 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.moment.ArmedFault;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AcceptedFindsTest {
+    private static final String TEST = "shop.ShopTest#counts";
+
+    /** Users keep such files. Never change this text; add another text for a new version. */
+    private static final String VERSION_1 = """
+            version 1
+            # the counters
+            shop.ShopTest#counts: lose-answer at INCR of key größe because it is an estimate, because we say so
+
+            *: kill-* at EFFECT mailed by mailer because we mail at most once
+            """;
+
+    private static AcceptedFinds read(String text, Charset charset) throws IOException {
+        return AcceptedFinds.read("finds.txt", new ByteArrayInputStream(text.getBytes(charset)));
+    }
+
+    private static Case planned(String fault, String moment) {
+        return new Case("middle", List.of(new ArmedFault.Aim(moment, 2, fault)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void firstVersionAcceptsOnlyItsFindsHoweverAnEditorHasSavedIt(Charset charset) throws IOException {
+        AcceptedFinds finds = read("\uFEFF" + VERSION_1.replace("\n", " \r\n"), charset);
+
+        assertThat(finds.has(TEST, planned("lose-answer", "INCR of key größe"))).isTrue();
+        assertThat(finds.has("other.Test#mails", planned("kill-instance-before", "EFFECT mailed by mailer"))).isTrue();
+        assertThat(finds.has(TEST, planned("close-after", "INCR of key größe"))).isFalse();
+        assertThat(finds.has(TEST + "Twice", planned("lose-answer", "INCR of key größe"))).isFalse();
+    }
+
+    @Test
+    void printedLineWorksOnlyWithAReason() throws IOException {
+        Case planned = planned("lose-answer", "INCR of key #");
+        String line = AcceptedFinds.NONE.hint(TEST, planned).lines().toList().get(1);
+
+        assertThat(read(line.replace("<your reason>", "it is rare"), StandardCharsets.UTF_8).has(TEST, planned)).isTrue();
+        Stream.of(line, line.replace(" <your reason>", ""), "version 2", "anything because why not").forEach(text -> assertThatIllegalArgumentException()
+                .isThrownBy(() -> read("\n" + text, StandardCharsets.UTF_8))
+                .withMessageStartingWith("finds.txt, line 2: "));
+    }
+}
