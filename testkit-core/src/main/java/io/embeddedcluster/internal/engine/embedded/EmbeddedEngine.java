@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -168,6 +169,13 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public Topics topics() {
         return topics;
+    }
+
+    @Override
+    public Map<String, MessageCounts> messageCounts() {
+        return topics().metadata()
+                .map(new TopicCounts(new BrokerLogs(running), groups())::of)
+                .orElse(Map.of());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -78,6 +79,11 @@ public interface KafkaEngine extends Engine {
 
     /** {@return the metadata of the brokers, and the records of topics} */
     Topics topics();
+
+    /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#messageCounts}} */
+    default Map<String, MessageCounts> messageCounts() {
+        return Map.of();
+    }
 
     /** {@return the consumer groups} */
     Groups groups();

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -164,6 +165,11 @@ final class KafkaAdapter extends SystemAdapter {
     @Override
     public boolean isCalm() {
         return groups().stream().allMatch(group -> group.members().isEmpty() || group.isStable());
+    }
+
+    @Override
+    public Map<String, MessageCounts> messageCounts() {
+        return engine.messageCounts();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -134,6 +135,11 @@ final class JmsAdapter extends SystemAdapter {
 
     private static int consumerCount(Map<QueueName, QueueCounts> queues) {
         return queues.values().stream().mapToInt(QueueCounts::consumerCount).sum();
+    }
+
+    @Override
+    public Map<String, MessageCounts> messageCounts() {
+        return engine.messageCounts();
     }
 
     @Override

@@ -266,6 +266,12 @@ public final class MessageLedger {
         return confirmedCount + " confirmed messages, " + mishaps.summary();
     }
 
+    /** {@return how many messages a queue or a subscription has got} */
+    public synchronized long storedCount(QueueName queue) {
+        QueueBook book = books.get(queue);
+        return book == null ? 0 : book.storedCount;
+    }
+
     /** {@return the queues and topics that have had a message in the history} */
     public synchronized Set<String> destinations() {
         return Set.copyOf(destinations);

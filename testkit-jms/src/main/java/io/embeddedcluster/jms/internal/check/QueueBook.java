@@ -18,6 +18,8 @@ final class QueueBook {
     final String label;
     final Map<String, Copy> present = new LinkedHashMap<>();
     final Recent<String, Copy> gone = new Recent<>();
+    long storedCount;
+
     private final Mishaps mishaps;
     private final Recent<String, Copy> byContents = new Recent<>();
 
@@ -44,6 +46,7 @@ final class QueueBook {
             same.receipt = same.answer() == Answer.SENT ? same.receipt : copy.receipt;
         } else if (gone.get(copy.id).filter(earlier -> !earlier.isMissing).isEmpty()) {
             present.put(copy.id, copy);
+            storedCount++;
             byContents
                     .put(contents, copy)
                     .filter(earlier ->

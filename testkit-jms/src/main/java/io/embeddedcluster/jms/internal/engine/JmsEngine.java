@@ -4,6 +4,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -330,6 +331,22 @@ public final class JmsEngine extends LiveEngine {
         return brokers.stream()
                 .flatMap(broker -> broker.ask(Broker::queues).stream())
                 .findFirst();
+    }
+
+    /** {@return the counts of each durable queue, and for each topic the largest counts of its durable subscriptions; empty if no broker is active} */
+    public Map<String, MessageCounts> messageCounts() {
+        Map<String, MessageCounts> all = new TreeMap<>();
+        queuesNow().orElse(Map.of()).forEach((queue, counts) -> {
+            if (counts.isDurable()) {
+                all.merge(
+                        (queue.subscription().isEmpty() ? "queue " : "topic ") + queue.destination(),
+                        new MessageCounts(history.ledger.storedCount(queue), counts.messageCount()),
+                        (one, other) -> new MessageCounts(
+                                Math.max(one.storedCount(), other.storedCount()),
+                                Math.max(one.waitingCount(), other.waitingCount())));
+            }
+        });
+        return all;
     }
 
     /** Resets the connections of a peer, at the client and at the broker. */

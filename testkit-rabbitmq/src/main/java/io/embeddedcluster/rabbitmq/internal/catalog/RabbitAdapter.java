@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.catalog;
 
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -117,6 +118,11 @@ final class RabbitAdapter extends SystemAdapter {
     @Override
     public int population() {
         return operator.consumerCount();
+    }
+
+    @Override
+    public Map<String, MessageCounts> messageCounts() {
+        return engine.messageCounts();
     }
 
     @Override

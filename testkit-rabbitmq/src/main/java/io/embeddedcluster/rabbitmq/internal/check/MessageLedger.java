@@ -3,6 +3,7 @@ package io.embeddedcluster.rabbitmq.internal.check;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.queue.QueueEvent;
 import io.embeddedcluster.internal.queue.QueueLog;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Follows the messages of all queues. It always runs, and also writes the events for the history if the history is on. */
@@ -50,6 +52,9 @@ public final class MessageLedger implements MessageWatcher {
 
     /** The events of stored messages whose publishers wait for a confirm. */
     private final Map<Key, QueueEvent> unconfirmed = new LinkedHashMap<>();
+
+    /** By the label of each queue that is not temporary. */
+    private final Map<String, Long> storedCounts = new TreeMap<>();
 
     private long confirmedCount;
 
@@ -100,6 +105,9 @@ public final class MessageLedger implements MessageWatcher {
         }
         entry.isStored = true;
         entry.message = message;
+        if (queue.ownerId() == 0 && !queue.name().name().startsWith("amq.gen-")) {
+            storedCounts.merge(queue.name().label(), 1L, Long::sum);
+        }
         if (log.isOn()) {
             QueueEvent sent = event(
                     QueueEvent.Kind.SENT,
@@ -274,5 +282,19 @@ public final class MessageLedger implements MessageWatcher {
     /** {@return how many messages have got a confirm} */
     public synchronized long confirmedCount() {
         return confirmedCount;
+    }
+
+    /** {@return the counts of each queue that has had a message, without exclusive queues and without queues that a node has named} */
+    public synchronized Map<String, MessageCounts> messageCounts() {
+        Map<String, MessageCounts> counts = new TreeMap<>();
+        storedCounts.forEach((label, storedCount) -> {
+            long waitingCount = books.values().stream()
+                    .filter(book -> book.queue.name().label().equals(label))
+                    .flatMap(book -> book.entries.values().stream())
+                    .filter(entry -> entry.isStored)
+                    .count();
+            counts.put("queue " + label, new MessageCounts(storedCount, waitingCount));
+        });
+        return counts;
     }
 }

@@ -3,6 +3,7 @@ package io.embeddedcluster.rabbitmq.internal.engine;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -295,6 +296,11 @@ public final class NodesEngine extends RabbitEngine {
     @Override
     public void forgetEarlierTests() {
         history.ledger.forgetAllowedLosses();
+    }
+
+    @Override
+    public Map<String, MessageCounts> messageCounts() {
+        return history.ledger.messageCounts();
     }
 
     @Override

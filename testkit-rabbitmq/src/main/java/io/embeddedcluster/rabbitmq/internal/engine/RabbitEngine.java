@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
@@ -20,6 +21,7 @@ import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -101,6 +103,11 @@ public abstract class RabbitEngine extends LiveEngine {
     /** Lets all nodes break a promise. */
     public InjectedFault plant(Promise promise) {
         throw new UnsupportedOperationException("a planted bug is not supported by engine " + name());
+    }
+
+    /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#messageCounts}} */
+    public Map<String, MessageCounts> messageCounts() {
+        return Map.of();
     }
 
     /** {@return the reader of our own nodes; a real node answers none of its questions} */

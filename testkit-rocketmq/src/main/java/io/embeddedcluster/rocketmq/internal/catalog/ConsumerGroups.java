@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.internal.catalog;
 
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.fault.Disruption;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
@@ -73,6 +74,16 @@ record ConsumerGroups(RocketMqEngine engine) {
         return members.groups().stream()
                 .filter(group -> !members.isBroadcasting(group))
                 .collect(Collectors.toMap(group -> group, members::of));
+    }
+
+    /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#messageCounts}} */
+    Map<String, MessageCounts> messageCounts() {
+        return engine.askMasters(Backlog::ofTopics).orElse(List.of()).stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(
+                        backlog -> "topic " + backlog.topic(),
+                        TreeMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), Backlog::sum)));
     }
 
     /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#isDrained}} */

@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -102,6 +103,11 @@ final class RocketMqAdapter extends SystemAdapter {
                 .anyMatch(route -> faults.brokers().stream()
                         .anyMatch(broker -> nameServer.mastersOf(route.topic()).contains(new NodeName(broker.name()))
                                 && !route.masters().contains(broker.address())));
+    }
+
+    @Override
+    public Map<String, MessageCounts> messageCounts() {
+        return groups.messageCounts();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import io.embeddedcluster.rocketmq.internal.wire.Json;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -59,6 +60,15 @@ public final class ConsumerOffsets implements Copied {
     /** {@return the committed offset, or -1} */
     public long find(String group, QueueName queue) {
         return offsets.getOrDefault(new Place(group, queue), -1L);
+    }
+
+    /** {@return the groups that have committed an offset of this topic} */
+    public List<String> groupsOf(String topic) {
+        return offsets.keySet().stream()
+                .filter(place -> place.queue().topic().equals(topic))
+                .map(Place::group)
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -1,0 +1,54 @@
+package io.embeddedcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+
+/** The numbers by which an exploration compares its runs. */
+class MessageCountsTest {
+
+    @Test
+    void countsNeitherAbortedRecordsNorMarkersNorInternalTopics() {
+        try (Cluster cluster =
+                Cluster.builder().topic(TopicSpec.of("orders", 1, 1)).start()) {
+            SystemAdapter adapter = ClusterParts.of(cluster).adapter();
+            Properties properties = cluster.clientProperties();
+            properties.put("transactional.id", "shop");
+            properties.put("group.id", "shipping");
+            try (var shop = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
+                    var shipper = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+                shop.initTransactions();
+                shop.beginTransaction();
+                shop.send(new ProducerRecord<>("orders", "cancelled"));
+                shop.flush();
+                shop.abortTransaction();
+                shop.beginTransaction();
+                shop.send(new ProducerRecord<>("orders", "a coat"));
+                shop.send(new ProducerRecord<>("orders", "a hat"));
+                shop.commitTransaction();
+                cluster.await()
+                        .until(
+                                "the topic has two records",
+                                () -> adapter.messageCounts().equals(Map.of("topic orders", new MessageCounts(2, 0))));
+
+                shipper.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(3)));
+            }
+
+            assertThat(adapter.messageCounts()).isEqualTo(Map.of("topic orders", new MessageCounts(2, 1)));
+            cluster.brokers().forEach(Broker::kill);
+            assertThat(adapter.messageCounts()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.embeddedcluster.jms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The numbers by which an exploration compares its runs. */
+class MessageCountsTest extends CheckTestBase {
+
+    @ParameterizedTest
+    @EnumSource(names = {"ARTEMIS_CORE", "CLASSIC_OPENWIRE"})
+    void countsQueuesAndTopicsButNoTemporaryQueue(Setup setup) throws JMSException {
+        start(setup);
+        SystemAdapter adapter = ClusterParts.of(jms).adapter();
+        Session shop = session("shop");
+        shop.createDurableSubscriber(shop.createTopic("news"), "first");
+        shop.createDurableSubscriber(shop.createTopic("news"), "second");
+        shop.createProducer(shop.createTopic("news")).send(shop.createTextMessage("a sale"));
+        shop.createProducer(shop.createTemporaryQueue()).send(shop.createTextMessage("a reply"));
+        send(shop, "a coat", "a hat");
+
+        assertThat(take(consume(shop))).isEqualTo("a coat");
+
+        jms.await()
+                .until("one order waits", () -> new MessageCounts(2, 1)
+                        .equals(adapter.messageCounts().get("queue orders")));
+        assertThat(adapter.messageCounts())
+                .containsEntry("topic news", new MessageCounts(1, 1))
+                .allSatisfy((name, counts) ->
+                        assertThat(name).isIn("queue orders", "topic news", "queue DLQ", "queue ExpiryQueue"));
+    }
+}

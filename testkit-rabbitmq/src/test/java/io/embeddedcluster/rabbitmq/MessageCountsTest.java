@@ -1,0 +1,39 @@
+package io.embeddedcluster.rabbitmq;
+
+import static io.embeddedcluster.rabbitmq.Clients.confirmed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The numbers by which an exploration compares its runs. */
+class MessageCountsTest {
+
+    @Test
+    @EmbeddedRabbit
+    void countsDeadLettersButNoTemporaryQueue(RabbitCluster rabbit, Channel channel) throws Exception {
+        SystemAdapter adapter = ClusterParts.of(rabbit).adapter();
+        channel.queueDeclare("dead", true, false, false, Map.of());
+        channel.queueDeclare(
+                "orders",
+                true,
+                false,
+                false,
+                Map.of("x-queue-type", "quorum", "x-dead-letter-exchange", "", "x-dead-letter-routing-key", "dead"));
+        assertThat(confirmed(channel, channel.queueDeclare().getQueue(), "a reply"))
+                .isTrue();
+        assertThat(confirmed(channel, "orders", "poison", "a coat", "a hat")).isTrue();
+
+        channel.basicReject(channel.basicGet("orders", false).getEnvelope().getDeliveryTag(), false);
+        channel.basicGet("orders", false);
+
+        Map<String, MessageCounts> expected =
+                Map.of("queue orders", new MessageCounts(3, 2), "queue dead", new MessageCounts(1, 1));
+        rabbit.await().until("the counts are " + expected, () -> adapter.messageCounts().equals(expected));
+    }
+}

@@ -1,0 +1,33 @@
+package io.embeddedcluster.rocketmq.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import java.util.Map;
+import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.message.Message;
+import org.junit.jupiter.api.Test;
+
+/** The numbers by which an exploration compares its runs. */
+class MessageCountsTest extends WithClients {
+
+    @Test
+    void messagesWaitOnlyForAGroupThatHasNotCommittedThem() throws Exception {
+        SystemAdapter adapter = ClusterParts.of(cluster).adapter();
+        DefaultMQProducer shop = producer();
+        shop.send(new Message(ORDERS, new byte[1]));
+        shop.send(new Message(ORDERS, new byte[1]));
+        assertThat(adapter.messageCounts())
+                .isEqualTo(Map.of(
+                        "topic orders", new MessageCounts(2, 0), "topic %DLQ%" + GROUP, new MessageCounts(0, 0)));
+
+        DefaultLitePullConsumer audit = pullConsumer();
+        audit.setAutoCommit(false);
+        audit.subscribe(ORDERS, "*");
+        audit.start();
+        eventually(() -> assertThat(adapter.messageCounts()).containsEntry("topic orders", new MessageCounts(2, 2)));
+    }
+}
