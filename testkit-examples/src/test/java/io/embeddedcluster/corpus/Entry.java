@@ -2,6 +2,7 @@ package io.embeddedcluster.corpus;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,13 +18,24 @@ public abstract class Entry {
             IntStream.rangeClosed(1, 10).mapToObj(number -> "order-" + number).toList();
 
     protected boolean isWrong;
+    private Runnable endOfHeartbeat = () -> {};
+
+    /** Lets a {@link Disguise} repeat a write until the test has cleaned up. */
+    protected final void beat(Runnable write) {
+        endOfHeartbeat = Disguise.present().beat(write);
+    }
+
+    @AfterEach
+    final void endHeartbeat() {
+        endOfHeartbeat.run();
+    }
 
     /** Stands for work that takes some time. */
     protected static void work(long millis) throws InterruptedException {
         Thread.sleep(millis);
     }
 
-    /** Selects the variant. */
+    /** Selects the variant and the disguise. */
     static final class Setup implements BeforeEachCallback {
 
         @Override
@@ -32,6 +44,7 @@ public abstract class Entry {
                                     VARIANT, Variant::valueOf)
                             .orElse(Variant.CORRECT)
                     == Variant.WRONG;
+            context.getConfigurationParameter(Disguise.SEED, seed -> Disguise.of(Long.parseLong(seed))).orElse(Disguise.NONE).putOn();
         }
     }
 }

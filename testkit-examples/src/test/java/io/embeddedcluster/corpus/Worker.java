@@ -24,7 +24,7 @@ public final class Worker implements AutoCloseable {
                         throw new IllegalStateException(e);
                     }
                 },
-                "worker");
+                Disguise.present().threadName());
         thread.start();
     }
 

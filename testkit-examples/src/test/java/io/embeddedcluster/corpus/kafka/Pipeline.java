@@ -1,6 +1,7 @@
 package io.embeddedcluster.corpus.kafka;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.corpus.Disguise;
 import io.embeddedcluster.corpus.Entry;
 import io.embeddedcluster.corpus.Worker;
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -17,14 +18,12 @@ abstract class Pipeline extends Entry {
     abstract Worker start(Properties addresses);
 
     @ExploreTest
-    void eachOrderBecomesAParcel(Cluster cluster, KafkaProducer<String, String> shop) {
+    void eachOrderBecomesAParcel(Cluster cluster, KafkaProducer<String, String> shop) throws Throwable {
         Worker packer = start(cluster.clientProperties());
         try (packer) {
             ORDERS.forEach(order -> shop.send(new ProducerRecord<>("orders", order)));
 
-            cluster.await()
-                    .until(
-                            "all orders are packed",
+            Disguise.present().await(cluster.await(), "all orders are packed",
                             () -> cluster.records("parcels").stream()
                                     .flatMap(parcel -> parcel.valueText().stream())
                                     .toList()

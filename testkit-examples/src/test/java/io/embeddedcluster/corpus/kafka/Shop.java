@@ -3,6 +3,7 @@ package io.embeddedcluster.corpus.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.corpus.Disguise;
 import io.embeddedcluster.corpus.Entry;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
@@ -37,7 +38,7 @@ abstract class Shop extends Entry {
     }
 
     @ExploreTest
-    void eachAcceptedOrderIsStoredOnce(Cluster cluster) throws InterruptedException {
+    void eachAcceptedOrderIsStoredOnce(Cluster cluster) throws Throwable {
         List<String> accepted = new ArrayList<>();
         try (KafkaProducer<String, String> producer = Clients.producer(cluster.clientProperties(), settings())) {
             for (String order : ORDERS) {
@@ -48,9 +49,8 @@ abstract class Shop extends Entry {
         }
 
         cluster.await().isRecovered();
-        cluster.await()
-                .until("the accepted orders are stored", () -> stored(cluster).containsAll(accepted));
-        assertThat(stored(cluster)).doesNotHaveDuplicates();
+        Disguise.present().await(cluster.await(), "the accepted orders are stored", () -> stored(cluster).containsAll(accepted));
+        Disguise.present().verify(() -> assertThat(stored(cluster)).doesNotHaveDuplicates());
     }
 
     private List<String> stored(Cluster cluster) {

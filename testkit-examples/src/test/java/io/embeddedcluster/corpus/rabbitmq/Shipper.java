@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.MessageProperties;
+import io.embeddedcluster.corpus.Disguise;
 import io.embeddedcluster.corpus.Entry;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Instance;
@@ -17,12 +18,12 @@ abstract class Shipper extends Entry {
     abstract AutoCloseable start(Instance instance, Consumer<String> shipping) throws Exception;
 
     @ExploreTest
-    void eachOrderIsShipped(World world, Channel shop) throws Exception {
+    void eachOrderIsShipped(World world, Channel shop) throws Throwable {
         Effects<String> shipped = world.effects("shipped");
         place(shop);
         world.application("shipper", 1, instance -> start(instance, shipped.by(instance)));
 
-        world.await().until("all orders are shipped", () -> shipped.count() >= ORDERS.size());
+        Disguise.present().await(world.await(), "all orders are shipped", () -> shipped.count() >= ORDERS.size());
         shipped.check().atLeastOnce("orders");
     }
 

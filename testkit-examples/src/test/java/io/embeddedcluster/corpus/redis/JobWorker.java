@@ -1,5 +1,6 @@
 package io.embeddedcluster.corpus.redis;
 
+import io.embeddedcluster.corpus.Disguise;
 import io.embeddedcluster.corpus.Entry;
 import io.embeddedcluster.corpus.Worker;
 import io.embeddedcluster.redis.RedisCluster;
@@ -23,7 +24,7 @@ abstract class JobWorker extends Entry {
     abstract void workOnce(Jedis redis, Consumer<String> doing) throws InterruptedException;
 
     @ExploreTest
-    void eachJobIsDone(World world, RedisCluster redis) {
+    void eachJobIsDone(World world, RedisCluster redis) throws Throwable {
         Effects<String> done = world.effects("done");
         try (Jedis shop = new Jedis(HostAndPort.from(redis.addresses()))) {
             ORDERS.forEach(order -> enqueue(shop, order));
@@ -34,7 +35,12 @@ abstract class JobWorker extends Entry {
             return new Worker(() -> client.attempt(connection -> workOnce(connection, done.by(instance))), client);
         });
 
-        world.await().until("all jobs are done", () -> done.count() >= ORDERS.size());
+        beat(() -> {
+            try (Jedis monitor = new Jedis(HostAndPort.from(redis.addresses()))) {
+                monitor.incr("heartbeats");
+            }
+        });
+        Disguise.present().await(world.await(), "all jobs are done", () -> done.count() >= ORDERS.size());
         done.check().atLeastOnce("jobs");
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.corpus.redis;
 
+import io.embeddedcluster.corpus.Disguise;
 import io.embeddedcluster.world.Instance;
 import java.util.function.Supplier;
 import redis.clients.jedis.HostAndPort;
@@ -48,7 +49,7 @@ public final class Reconnecting implements AutoCloseable {
             return true;
         } catch (JedisException failed) {
             close();
-            Thread.sleep(50);
+            Thread.sleep(Disguise.present().retryPause().toMillis());
             return false;
         }
     }

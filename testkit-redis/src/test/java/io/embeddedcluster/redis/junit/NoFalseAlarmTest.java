@@ -88,7 +88,7 @@ class NoFalseAlarmTest {
     }
 
     static class TimeoutTestCase extends Shop {
-        @ExploreTest(except = {"answer", "close", "lose", "restart"}, seconds = 30)
+        @ExploreTest(except = {"answer", "close", "restart"})
         @Timeout(4)
         void test(RedisCluster redis) throws InterruptedException {
             CountDownLatch stored = new CountDownLatch(1);

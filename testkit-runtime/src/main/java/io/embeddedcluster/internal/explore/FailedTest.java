@@ -63,7 +63,8 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(
                 Fact.WRITE_REPEATED,
                 hits().anyMatch(Hit::withholdsAnswerToWrite) && hits().allMatch(times::isAnsweredLater));
-        facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
+        facts.put(Fact.READ_AFTER_LOSS, differences.hasLoss() && times.hasReadAfterWork());
+ facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
         facts.put(
                 Fact.WORK_MISSING,
                 !differences.missingWork().isEmpty()

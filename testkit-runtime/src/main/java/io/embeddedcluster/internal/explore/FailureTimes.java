@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import java.util.Collections;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.ArmedFault;
@@ -38,10 +39,22 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
         return Duration.ofNanos(Math.max(0, nanos - earlierNanos));
     }
 
-    /** A step is progress if it brings the run nearer to a run without faults. So a heartbeat or a loop soon stops to count. */
     Duration stall() {
+        return Collections.min(List.of(sinceRecovery(), sinceProgress()));
+    }
+
+    /** A step is progress if it brings the run nearer to a run without faults. So a heartbeat or a loop soon stops to count. */
+    private Duration sinceProgress() {
         Stream<Duration> sinceSteps = work().flatMap(kind -> kind.firstNanos().stream().limit(usualCount(kind)).filter(time -> time - nanos <= 0)).map(this::until);
-        return Stream.concat(Stream.of(sinceRecovery()), sinceSteps).min(Comparator.naturalOrder()).orElseThrow();
+        return Stream.concat(Stream.of(sinceFault()), sinceSteps).min(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** {@return whether a usual kind of read has come for the first time after the fault and the last progress, and before the failure} */
+    boolean hasReadAfterWork() {
+        long progressNanos = nanos - sinceProgress().toNanos();
+        return log.kinds().stream()
+                .filter(kind -> kind.role() == RequestRole.READS && usualCount(kind) > 0)
+                .anyMatch(kind -> kind.countUntil(progressNanos) == 0 && kind.countUntil(nanos) > 0);
     }
 
     private Stream<StepLog.Kind> work() {

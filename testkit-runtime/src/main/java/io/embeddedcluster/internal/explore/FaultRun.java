@@ -290,9 +290,13 @@ final class FaultRun extends Run {
                 return new Dismissal("no result: " + text);
             }
             Duration time = elapsed();
-            Differences differences = new Differences(baselines, Work.of(world, log, thrown.nanos()), Traces.of(world));
-            FailedTest failed = new FailedTest(
-                    trial, thrown.source(), thrown.exception(), thrown.nanos(), fired(), log, differences);
+            FailureTimes times = new FailureTimes(thrown.nanos(), fired(), log, baselines, world.moments().reconnectPause());
+            boolean isHasty = thrown.source() == Source.TEST && !times.hasWaited();
+            if (isHasty) {
+                awaitRest();
+            }
+            Differences differences = new Differences(baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
+            FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
             Failure failure =
                     failed.observe(senders.mayHaveHitTheTest(times.hits().toList()), watch());
             Optional<Thrown> unusedLaterDeath = deadProcess();

@@ -32,8 +32,10 @@ final class Search {
     /** A find that has come in each repeat gets so many runs to show itself. A rarer find gets more runs. */
     private static final int SHOWING_TRIES = 3;
 
-    /** Runs without faults are cheaper than failing runs, so each turn has several of them. */
-    private static final int CONTROLS_PER_TURN = 2;
+    /** Runs without faults are often much cheaper than failing runs. So a turn has as many of them as the time of a failing run allows. */
+    private static final int LEAST_CONTROLS_PER_TURN = 2;
+
+    private static final int MOST_CONTROLS_PER_TURN = 5;
 
     /** The summary names so many incidents of workers. The table and the file have all of them. */
     private static final int MOST_REMARKS = 10;
@@ -262,14 +264,12 @@ final class Search {
 
         /** {@return the end of the case, if the run has not taken place} */
         private Optional<CaseResult> execute(Experiment experiment) {
+            long turnNanos = System.nanoTime();
             CompletableFuture<Outcome> end = runs.begin(
                     run.way().runner(),
                     FaultRun.further(planned.variant(experiment).orElse(planned), baselines, experiment));
             if (experiment == Experiment.REPEAT || experiment == Experiment.WATCHED_REPEAT) {
-                if (run.way().width() == 1) {
-                    Runs.await(end);
-                }
-                IntStream.range(0, CONTROLS_PER_TURN).forEach(count -> control());
+                controlsBeside(end, turnNanos);
             }
             Outcome outcome = Runs.await(end);
             if (outcome.observed().isEmpty()) {
@@ -277,6 +277,19 @@ final class Search {
             }
             evidence = evidence.plus(experiment, outcome.observed().get().observation());
             return Optional.empty();
+        }
+
+        private void controlsBeside(CompletableFuture<Outcome> repeat, long turnNanos) {
+            if (run.way().width() == 1) {
+                Runs.await(repeat);
+            }
+            long endNanos = 2 * System.nanoTime() - turnNanos;
+            for (int count = 0; count < MOST_CONTROLS_PER_TURN; count++) {
+                if (count >= LEAST_CONTROLS_PER_TURN && repeat.isDone() && System.nanoTime() - endNanos > 0) {
+                    return;
+                }
+                control();
+            }
         }
 
         private void control() {

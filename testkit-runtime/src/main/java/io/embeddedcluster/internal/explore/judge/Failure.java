@@ -38,6 +38,8 @@ public record Failure(
         WRITE_REPEATED,
         /** A write or an effect that is no heartbeat has come more often. */
         SURPLUS,
+        /** The servers have lost an acknowledged write, and a client has begun to read after all other work, as a test does that verifies. */
+        READ_AFTER_LOSS,
         /** The fault has given a client an error, and no server has answered this call afterwards. */
         CALL_GIVEN_UP,
         /** Writes, effects or messages are missing. */

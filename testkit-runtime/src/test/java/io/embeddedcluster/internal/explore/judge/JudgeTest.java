@@ -66,6 +66,8 @@ class JudgeTest {
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS                             | VIOLATION
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS CALL_GIVEN_UP               | NO_WITNESS
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS WORK_MISSING                | NO_WITNESS
+            TEST           | WERE_UNDONE  | 2  | 0  | READ_AFTER_LOSS WORK_MISSING        | VIOLATION
+            TEST           | WERE_UNDONE  | 0  | 0  | READ_AFTER_LOSS CALL_GIVEN_UP       | NO_WITNESS
             TEST           | STILL_LASTED | 0  | 0  | WITNESS                             | VIOLATION
             TEST           | STILL_LASTED | 4  | 0  | WITNESS MAY_BE_CLOSED               | FAULT_LASTED
             TEST           | WERE_UNDONE  | 7  | 2  | ''                                  | FAULT_LASTED

@@ -1,0 +1,65 @@
+package io.embeddedcluster.corpus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.support.ExplorationFiles;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** No verdict depends on a {@link Disguise}. {@code -Dcorpus.seed=7} gives other disguises, and {@code -Dcorpus.tries=5} gives more of them. */
+@Tag("soak")
+@Isolated("a disguise is the same for the whole JVM")
+class CorpusDisguisesTest {
+    private static final Pattern FAMILIES = Pattern.compile(".*\\.(redis\\.JobWorker|kafka\\.Shop|kafka\\.Pipeline|rabbitmq\\.Shipper)");
+
+    static List<Class<?>> entries() {
+        return Corpus.entries().stream().filter(entry -> FAMILIES.matcher(entry.getSuperclass().getName()).matches()).toList();
+    }
+
+    /** Each later exploration of an entry begins with the find of the exploration before it. */
+    @ParameterizedTest
+    @MethodSource("entries")
+    void findKeepsItsClassAndTwinStaysSilent(Class<?> entry) {
+        for (int count = 0; count < Corpus.TRIES; count++) {
+            long seed = Objects.hash(Long.getLong("corpus.seed", 1), entry.getName(), count);
+            Map<String, String> disguise = Map.of(Disguise.SEED, Long.toString(seed), ExplorationSpec.SECONDS, "5");
+            List<String> plain = finds(ExplorationFiles.forget(entry), Variant.WRONG, Map.of());
+
+            assertThat(plain).isNotEmpty();
+            assertThat(finds(entry, Variant.WRONG, disguise)).as("%s", Disguise.of(seed)).isEqualTo(plain);
+            assertThat(finds(entry, Variant.CORRECT, disguise)).as("%s", Disguise.of(seed)).isEmpty();
+        }
+    }
+
+    /** {@return for the first find, its class, and its fault with the name of the moment} */
+    private static List<String> finds(Class<?> entry, Variant variant, Map<String, String> parameters) {
+        String summary = EngineTestKit.engine("junit-jupiter")
+                .configurationParameter(Entry.VARIANT, variant.name())
+                .configurationParameter(ExplorationSpec.FIRST_FIND, "true")
+                .configurationParameter(ExplorationSpec.FAIL, "none")
+                .configurationParameters(parameters)
+                .selectors(selectClass(entry))
+                .execute()
+                .containerEvents()
+                .reportingEntryPublished()
+                .map(event -> event.getRequiredPayload(ReportEntry.class).getKeyValuePairs().get("exploration"))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+        return summary.lines()
+                .filter(line -> line.startsWith("world.faults()") || line.matches("  (violation|still undone at the test's deadline): .*"))
+                .map(line -> line.replaceAll("\\.onCall\\(\\d+\\)|: .*", ""))
+                .distinct()
+                .toList();
+    }
+}
