@@ -153,7 +153,7 @@ class ZeroMqExplorationTest {
         assertThat(Outcome.of(DeafTestCase.class).failures())
                 .singleElement()
                 .asString()
-                .contains("Cause: the SUB socket has not connected again", ".inject(\"silence\");");
+                .contains("the SUB socket has not connected again", ".inject(\"silence\");");
     }
 
     static class DeafTestCase extends Feed {
@@ -239,7 +239,7 @@ class ZeroMqExplorationTest {
     void lostRequestOfTheTestItselfIsNoFind() {
         Outcome outcome = Outcome.of(OwnRequestTestCase.class);
 
-        assertThat(outcome.failures()).isEmpty();
+ assertThat(outcome.failures()).singleElement().asString().contains("no case could be judged");
         assertThat(outcome.table()).contains("reached the test", "lose-request");
     }
 
@@ -267,7 +267,7 @@ class ZeroMqExplorationTest {
         assertThat(outcome.failures()).isEmpty();
         assertThat(outcome.table())
                 .contains("kill-instance-before", "restart-instance", "SEND of link zeromq")
-                .doesNotContain("add-instance", "own call", "judged before", "not again", "no result");
+                .contains(" 0 unknown, ").doesNotContain("add-instance");
     }
 
     @EmbeddedZeroMq

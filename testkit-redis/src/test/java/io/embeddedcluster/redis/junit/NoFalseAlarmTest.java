@@ -66,9 +66,10 @@ class NoFalseAlarmTest {
     }
 
     static class UnlockingTestCase extends Shop {
-        @ExploreTest
-        void test(RedisCluster redis) {
-            assertThat(store(redis)).isTrue();
+        @ExploreTest(except = "restart")
+ void test(RedisCluster redis) {
+ assertThat(store(redis)).isTrue();
+ retrying(redis, client -> assertThat(client.smembers("cart")).contains("coat"));
         }
 
         private boolean store(RedisCluster redis) {
@@ -77,7 +78,11 @@ class NoFalseAlarmTest {
             } catch (JedisException failed) {
                 return false;
             } finally {
-                retrying(redis, client -> client.del("lock"));
+                retrying(redis, client -> {
+                    if ("me".equals(client.get("lock"))) {
+                        client.del("lock");
+                    }
+                });
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.moment.Occurrence;
@@ -169,9 +171,9 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** {@return the kinds of steps that no run without faults has, such as a NACK or a write with an empty answer} */
+    /** {@return the kinds of steps that no run without faults has, such as a NACK or a write with an empty answer} Each idle consumer polls in vain. */
     List<String> newSteps() {
-        return work.steps().keySet().stream()
+        return work.steps().keySet().stream().filter(kind -> !isPollInVain(kind))
                 .filter(kind -> baselines.most(run -> run.atRest().count(kind)) == 0
                         && !baselines.isBackground(kind)
                         && haveSameNames(kind))
@@ -179,12 +181,16 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .toList();
     }
 
+    private boolean isPollInVain(String kind) {
+        return kind.endsWith(StepLog.IN_VAIN) && work.count(kind) > 1 && Objects.requireNonNull(work.steps().get(kind)).role() != RequestRole.WRITES;
+    }
+
     private boolean haveSameNames(String kind) {
         String api = kind.split(" ", 2)[0];
         return baselines
                         .both()
                         .map(run -> run.atRest().steps().keySet().stream()
-                                .filter(name -> name.startsWith(api))
+                                .filter(name -> name.startsWith(api) && !name.endsWith(StepLog.IN_VAIN))
                                 .collect(Collectors.toSet()))
                         .distinct()
                         .count()
@@ -198,7 +204,8 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .filter(name -> lacksMessages(name) || isSurplus(name, work.messagesOf(name).storedCount()))
                 .map(name -> ofMessages(name, work.messagesOf(name).storedCount(), usual.messagesOf(name).storedCount()));
         Stream<String> ofSteps = usual.steps().entrySet().stream()
-                .filter(kind -> isBehind(kind.getKey(), kind.getValue().isExact() && kind.getValue().isWork()) || isSurplus(kind.getKey(), work.count(kind.getKey())))
+                .filter(kind -> !kind.getKey().endsWith(StepLog.IN_VAIN))
+.filter(kind -> isBehind(kind.getKey(), kind.getValue().isExact() && kind.getValue().isWork()) || isSurplus(kind.getKey(), work.count(kind.getKey())))
                 .map(kind -> ofSteps(kind.getKey(), work.count(kind.getKey()), kind.getValue().count()));
         return Stream.concat(ofMessages, ofSteps).toList();
     }

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 /** Turns a failed run into the facts that the judge needs. The world of the run must still be open. */
 record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes times, Differences differences) {
 
+    /** A test that reads later than this has waited for an application that works on its own, and that may still try again. */
+    private static final Duration NO_WAIT = Duration.ofMillis(250);
+
     private static final int MOST_CAUSES = 20;
 
     /** {@return where an exception of the test comes from} Only the testkit's own exceptions tell more than that the test has failed. */
@@ -63,7 +66,8 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(
                 Fact.WRITE_REPEATED,
                 hits().anyMatch(Hit::withholdsAnswerToWrite) && hits().allMatch(times::isAnsweredLater));
-        facts.put(Fact.READ_AFTER_LOSS, differences.hasLoss() && times.hasReadAfterWork());
+        facts.put(Fact.READ_AFTER_LOSS, differences.hasLoss() && times.pauseBeforeFinalRead().isPresent());
+        facts.put(Fact.READ_AFTER_ERROR, !differences.missingWork().isEmpty() && hits().allMatch(hit -> hit.occurrence().role() != RequestRole.READS) && times.pauseBeforeFinalRead().filter(pause -> pause.compareTo(NO_WAIT) < 0).isPresent());
  facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
         facts.put(
                 Fact.WORK_MISSING,

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import java.util.Optional;
 import java.util.Collections;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -49,12 +50,17 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
         return Stream.concat(Stream.of(sinceFault()), sinceSteps).min(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /** {@return whether a usual kind of read has come for the first time after the fault and the last progress, and before the failure} */
-    boolean hasReadAfterWork() {
+    /** {@return how long after the fault and the last progress the test has begun a read with which it also ends without faults; empty if it has not} */
+    Optional<Duration> pauseBeforeFinalRead() {
         long progressNanos = nanos - sinceProgress().toNanos();
+        List<String> finalReads = baselines.second().atEnd().finalReads();
         return log.kinds().stream()
-                .filter(kind -> kind.role() == RequestRole.READS && usualCount(kind) > 0)
-                .anyMatch(kind -> kind.countUntil(progressNanos) == 0 && kind.countUntil(nanos) > 0);
+                .filter(kind -> finalReads.contains(kind.name().replace(StepLog.IN_VAIN, "")))
+                .map(kind -> kind.firstNanos().get(0))
+                .filter(first -> first - nanos <= 0)
+                .map(first -> Duration.ofNanos(first - progressNanos))
+                .min(Comparator.naturalOrder())
+                .filter(pause -> !pause.isNegative());
     }
 
     private Stream<StepLog.Kind> work() {

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -82,6 +84,19 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
             }
         });
         return writes;
+    }
+
+    /** {@return the kinds of reads that have begun after the last kind of write} */
+    List<String> finalReads() {
+        List<String> reads = new ArrayList<>();
+        steps.forEach((name, some) -> {
+            if (some.role() == RequestRole.READS || some.role() == RequestRole.RECEIVES) {
+                reads.add(name.replace(StepLog.IN_VAIN, ""));
+            } else if (some.isWork()) {
+                reads.clear();
+            }
+        });
+        return reads;
     }
 
     /** {@return whether a name of {@link #writes} is a place for messages} */

@@ -41,8 +41,8 @@ public final class Moments implements AutoCloseable {
         /** {@return what happens to the request or response; for an effect, the listener itself lets the thread wait} */
         Optional<Verdict> at(Occurrence occurrence);
 
-        /** A server has answered a write with nothing, as it does if a lock is taken. This is no moment. */
-        default void inVain(Occurrence write) {}
+        /** A server has answered with nothing, as it does if a lock is taken or a queue is empty. This is no moment. */
+ default void inVain(Occurrence request) {}
 
         /** A client is about to start a consumer. This is no moment. */
         default void subscribes(Occurrence request) {}
@@ -192,9 +192,9 @@ public final class Moments implements AutoCloseable {
 
         private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
             RequestRole role = adapter.role(request.api());
-            if (request.isInVain() && !request.isFromNode() && role == RequestRole.WRITES) {
-                Occurrence write = occurrence(request, role, side);
-                listeners.forEach(listener -> listener.inVain(write));
+            if (request.isInVain() && !request.isFromNode() && role != RequestRole.NONE) {
+ Occurrence empty = occurrence(request, role, side);
+ listeners.forEach(listener -> listener.inVain(empty));
             }
             if (role == RequestRole.SUBSCRIBES && side == FaultType.Side.BEFORE) {
                 listeners.forEach(listener -> listener.subscribes(occurrence(request, role, side)));

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * <p>Threading: any thread.
  */
 public final class StepLog implements Moments.Listener, AutoCloseable {
-    /** The end of the name of a write that a server has answered with nothing, as it does if a lock is taken. */
+    /** The end of the name of a request that a server has answered with nothing. */
     public static final String IN_VAIN = " with an empty answer";
 
     private static final int MOST_KINDS = 2_000;
@@ -104,8 +104,8 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     }
 
     @Override
-    public synchronized void inVain(Occurrence write) {
-        write.stepNames().forEach(name -> add(name + IN_VAIN, write, false));
+    public synchronized void inVain(Occurrence request) {
+ request.stepNames().forEach(name -> add(name + IN_VAIN, request, false));
     }
 
     @Override

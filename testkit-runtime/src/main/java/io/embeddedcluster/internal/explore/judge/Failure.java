@@ -38,8 +38,10 @@ public record Failure(
         WRITE_REPEATED,
         /** A write or an effect that is no heartbeat has come more often. */
         SURPLUS,
-        /** The servers have lost an acknowledged write, and a client has begun to read after all other work, as a test does that verifies. */
+        /** The servers have lost an acknowledged write, and the test has come to the reads with which it ends. */
         READ_AFTER_LOSS,
+        /** A write has failed and is missing, but the test has gone on at once to the reads with which it ends. So the error has not stopped it. */
+        READ_AFTER_ERROR,
         /** The fault has given a client an error, and no server has answered this call afterwards. */
         CALL_GIVEN_UP,
         /** Writes, effects or messages are missing. */

@@ -7,6 +7,7 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TES
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOSED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_LOSS;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_ERROR;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WITNESS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WORK_MISSING;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_REPEATED;
@@ -140,7 +141,8 @@ public final class Judge {
     private static Result ofFailedTest(Failure failure, Faults faults, List<Observation> unserved) {
         boolean bearsError =
                 unserved.stream().anyMatch(run -> run.failure() == null && run.faults() == Faults.WERE_UNDONE);
-        if ((bearsError && failure.has(WRITE_REPEATED)) || (failure.has(READ_AFTER_LOSS) && !failure.has(CALL_GIVEN_UP))) {
+        boolean hasReadWrongData = failure.has(CALL_GIVEN_UP) ? failure.has(READ_AFTER_ERROR) : failure.has(READ_AFTER_LOSS);
+        if ((bearsError && failure.has(WRITE_REPEATED)) || (hasReadWrongData && !failure.has(DIVERTED))) {
             return Result.VIOLATION;
         }
         boolean hasWitness = failure.has(WITNESS) || (failure.has(SURPLUS) && unserved.isEmpty());

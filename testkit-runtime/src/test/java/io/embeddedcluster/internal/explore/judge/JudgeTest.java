@@ -67,6 +67,7 @@ class JudgeTest {
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS CALL_GIVEN_UP               | NO_WITNESS
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS WORK_MISSING                | NO_WITNESS
             TEST           | WERE_UNDONE  | 2  | 0  | READ_AFTER_LOSS WORK_MISSING        | VIOLATION
+            TEST           | WERE_UNDONE  | 0  | 0  | READ_AFTER_ERROR CALL_GIVEN_UP      | VIOLATION
             TEST           | WERE_UNDONE  | 0  | 0  | READ_AFTER_LOSS CALL_GIVEN_UP       | NO_WITNESS
             TEST           | STILL_LASTED | 0  | 0  | WITNESS                             | VIOLATION
             TEST           | STILL_LASTED | 4  | 0  | WITNESS MAY_BE_CLOSED               | FAULT_LASTED
