@@ -61,7 +61,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(
                 Fact.WITNESS,
                 !differences.newFindings().isEmpty()
-                        || !differences.wrongEffects().isEmpty());
+                        || !differences.wrongEffects().isEmpty() || times.zombieEffect().isPresent());
  facts.put(Fact.SURPLUS, differences.hasSurplus(hits().filter(Hit::withholdsAnswerToWrite).flatMap(hit -> hit.steps().stream()).toList()));
         facts.put(
                 Fact.WRITE_REPEATED,

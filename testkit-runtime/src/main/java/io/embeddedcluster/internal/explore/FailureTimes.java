@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.world.Instance;
 import java.util.Optional;
 import java.util.Collections;
 import io.embeddedcluster.internal.catalog.FaultType;
@@ -81,6 +82,25 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
 
     boolean hasWaited() {
         return stall().compareTo(leastStall()) >= 0;
+    }
+
+    /** {@return a sentence, if another instance has had an effect while a fault held an instance, and this instance has then had an effect too} */
+    Optional<String> zombieEffect() {
+        return fired.stream().flatMap(fault -> zombieEffect(fault).stream()).findFirst();
+    }
+
+    private Optional<String> zombieEffect(ArmedFault fault) {
+        Hit hit = fault.hit().orElseThrow();
+        String held = hit.occurrence().instance().map(Instance::name).orElse("");
+        List<StepLog.Effect> fromTakeover = log.effects().stream()
+                .filter(effect -> effect.nanos() - hit.nanos() > 0 && effect.nanos() - nanos <= 0)
+                .dropWhile(effect -> effect.instance().equals(held))
+                .toList();
+        return fromTakeover.stream()
+                .findFirst()
+                .filter(other -> other.nanos() - fault.recoveredNanos().orElse(nanos) <= 0
+                        && fromTakeover.stream().anyMatch(effect -> effect.instance().equals(held)))
+                .map(other -> other.instance() + " had an effect while the fault lasted, and " + held + " had an effect after it");
     }
 
     /** {@return whether a server has served the request of a fault again, after the last fault and before the failure} */

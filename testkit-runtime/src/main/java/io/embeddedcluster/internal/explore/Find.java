@@ -71,6 +71,7 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                         all.newSteps().stream().limit(MOST_FINDINGS),
                         all.newDestinations().stream(),
                         hasReason ? Stream.<String>empty() : all.wrongEffects().stream(),
+ failed.hasWaited() ? Stream.<String>empty() : failed.times().zombieEffect().stream(),
                         failed.hasWaited() ? all.backlogs().stream() : Stream.<String>empty(),
                         hasReason ? Stream.<String>empty() : all.otherNumbers().stream())
                 .flatMap(some -> some);

@@ -59,6 +59,9 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         }
     }
 
+    /** An effect of an instance, at a time of {@link System#nanoTime}. */
+    public record Effect(String instance, long nanos) {}
+
     private static final class Tally {
         private final Occurrence first;
         private final boolean isWork;
@@ -77,6 +80,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** The name of the instance or the id of the client behind each address; empty if the client has no name. */
     private final Map<String, Optional<String>> clients = new LinkedHashMap<>();
 
+    private final List<Effect> effects = new ArrayList<>();
     private long workNanos = System.nanoTime();
     private Runnable removal = () -> {};
 
@@ -99,6 +103,9 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                             .adapter()
                             .showsProgress(occurrence.request().api());
             occurrence.stepNames().forEach(name -> add(name, occurrence, isWork));
+            if (occurrence.isEffect() && effects.size() < MOST_TIMES) {
+                occurrence.instance().ifPresent(instance -> effects.add(new Effect(instance.name(), System.nanoTime())));
+            }
         }
         return Optional.empty();
     }
@@ -151,6 +158,11 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                 tally.count,
                 List.copyOf(tally.firstNanos),
                 tally.lastNanos);
+    }
+
+    /** {@return the first effects of all instances, oldest first} */
+    public synchronized List<Effect> effects() {
+        return List.copyOf(effects);
     }
 
     /** {@return the time since the last step that is work} */

@@ -32,7 +32,7 @@ public record Failure(
 
     /** Something that the failed run has. Each comparison is with the runs without faults. */
     public enum Fact {
-        /** The history has a new finding, or a list has a doubled or reordered effect. */
+        /** The history has a new finding, a list has a doubled or reordered effect, or an instance has had an effect after another had taken over. */
         WITNESS,
         /** The fault has withheld the answer to a write, and the server has answered this write again. */
         WRITE_REPEATED,
