@@ -103,7 +103,7 @@ class ReportInBrowserTest {
         Path explored = Files.copy(PAGE, PAGE.resolveSibling("explored.html"), StandardCopyOption.REPLACE_EXISTING);
         try (OutputStream out = Files.newOutputStream(explored, StandardOpenOption.APPEND)) {
             Report.appendExploration(
-                    "Exploration of a test\n  1 failed\nFind: a hat is lost.\nSET of key <b>größe\n  failed: lose-answer [1]\n  not tried: outage [1]\n",
+                    "Exploration of a test\n  1 unknown: no result\nFind: a hat is lost.\nSET of key <b>größe\n  violation: lose-answer [1]\n  not tried: outage [1]\n",
                     out);
         }
 
@@ -115,10 +115,10 @@ class ReportInBrowserTest {
         assertThat(browser.text("#panel").lines().filter(line -> !line.isEmpty()))
                 .containsExactly(
                         "Exploration of a test",
-                        "1 failed",
+                        "1 unknown: no result",
                         "Find: a hat is lost.",
                         "SET of key <b>größe",
-                        "failed: lose-answer [1]",
+                        "violation: lose-answer [1]",
                         "not tried: outage [1]");
     }
 

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>The test first runs without faults, and the testkit lists its <em>moments</em>: the requests of the application, the messages to it, and its
  * effects. Each further run has new clusters, and meets one thing that production can do at one moment. The runs work in other JVMs, whose
- * clocks skip idle time. A failure counts only if it comes again in this JVM, in real time. At the end, the testkit prints what it has tried.
+ * clocks skip idle time. A failure counts only if further runs confirm it, and runs without faults do not have it. At the end, the testkit prints what it has
+ * tried. The test also fails if no case could be judged.
  *
  * <p>Threading: runs in other JVMs overlap if two runs without faults pass side by side. The runs in this JVM follow one another, unless the
  * method has {@code @Execution(CONCURRENT)} and JUnit runs tests in parallel.

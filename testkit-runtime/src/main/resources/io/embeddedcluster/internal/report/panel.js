@@ -97,7 +97,7 @@ function exploredTexts() {
     .filter(Boolean)
     .flatMap(block => {
       const [title, ...results] = block.trim().split('\n  ');
-      const tone = result => (/^(\d+ failed$|failed:)/.test(result) ? 'toned BROKEN' : /^(\d+ )?not (tried|reached)/.test(result) ? 'faint' : '');
+      const tone = result => (/^(violation|still undone)/.test(result) ? 'toned BROKEN' : /^(not tried|left out)/.test(result) ? 'faint' : '');
       return [element('h2', '', title), ...results.map(result => element('p', `result ${tone(result)}`, result))];
     });
 }

@@ -32,8 +32,9 @@ function facts() {
 }
 
 function verdictOfExploration(finds) {
+  const withoutFind = exploration().match(/^This exploration proves nothing.*(?=\.$)/m)?.[0] ?? 'The exploration has no find in the cases that it has judged';
   return [
-    element('h2', '', finds.length > 0 ? `The exploration has ${counted(finds.length, 'find')}` : 'The exploration has no find in the cases that it has tried'),
+    element('h2', '', finds.length > 0 ? `The exploration has ${counted(finds.length, 'find')}` : withoutFind),
     element('p', '', [...finds.slice(0, 1), 'The lanes show a run without faults.'].join(' ')),
   ];
 }

@@ -100,6 +100,9 @@ final class RedisAdapter extends SystemAdapter {
         if (READING.contains(api)) {
             return RequestRole.READS;
         }
+        if (api.equals("RESTORE-ASKING")) {
+            return RequestRole.NONE; // a server sends it when a slot moves
+        }
         return api.equals("EXEC") || CommandNames.hasKeys(api) ? RequestRole.WRITES : RequestRole.NONE;
     }
 
