@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jacoco.agent.rt.RT;
 import org.mockito.Mockito;
 
-/** What a jump must not do. */
+/** The rules that each jump must obey. */
 @SuppressWarnings("ImmutableEnumChecker") // the steps have no state
 enum Limit implements Scenario {
     COMPUTING_IS_NOT_SKIPPED(() -> HandOver.withoutJump(() -> Scenario.inThread(() -> {

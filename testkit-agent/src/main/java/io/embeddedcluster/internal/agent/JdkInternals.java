@@ -113,7 +113,7 @@ final class JdkInternals {
     }
 
     /**
-     * Returns the events that have come; 0 if there are none.
+     * Returns the events that have come; 0 if no event has come.
      *
      * @param timeoutMillis real time; negative for no limit
      */

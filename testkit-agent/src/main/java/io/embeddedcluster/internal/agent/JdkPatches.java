@@ -5,7 +5,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Lets one method of the JDK tell the agent about new threads and processes, and about what sockets do. */
+/** Lets one method of the JDK report new threads, new processes and the work of sockets to the agent. */
 final class JdkPatches extends MethodVisitor {
 
     private static final String THREADS = Type.getInternalName(ThreadHooks.class);

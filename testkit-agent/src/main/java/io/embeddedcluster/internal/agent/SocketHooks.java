@@ -14,7 +14,7 @@ public final class SocketHooks {
 
     private SocketHooks() {}
 
-    /** The thread is about to select; a negative timeout is none. */
+    /** The thread is about to select; a negative timeout means no limit. */
     public static void selectsFor(long timeoutMillis) {
         Waiter waiter = Waiter.ofPlatformThread();
         if (waiter != null) {
@@ -55,7 +55,7 @@ public final class SocketHooks {
         }
     }
 
-    /** Replaces the JDK's wait for one socket; a negative timeout is none. */
+    /** Replaces the JDK's wait for one socket; a negative timeout means no limit. */
     public static int poll(FileDescriptor socket, int events, long timeoutMillis) throws IOException {
         Waiter waiter = Waiter.ofPlatformThread();
         if (waiter == null || timeoutMillis == 0) {

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.RedisCluster;
 
-/** What makes an exploration green or red. */
+/** The results that let an exploration pass or fail. */
 @Timeout(300)
 @Tag("slow")
 class ExplorationResultTest {

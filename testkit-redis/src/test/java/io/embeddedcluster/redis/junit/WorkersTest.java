@@ -28,7 +28,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** What runs in a worker, and what runs in the test's own JVM. */
+/** Most runs take place in workers, and some in the test's own JVM. */
 @Timeout(300)
 class WorkersTest {
 

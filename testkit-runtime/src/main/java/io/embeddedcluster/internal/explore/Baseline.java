@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a run without faults has shown.
+ * The result of a run without faults.
  *
  * @param longestGap without progress
  * @param time of the test method, on the clock of its JVM

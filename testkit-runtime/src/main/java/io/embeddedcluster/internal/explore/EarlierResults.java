@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * What the last exploration of a test has left in its file. It decides the order of the cases, so that each build gets further. A result of this file
+ * The results in the file of the last exploration of a test. They decide the order of the cases, so that each build gets further. A result of this file
  * never counts as a result of the present exploration.
  *
  * @param rows by the name of the case

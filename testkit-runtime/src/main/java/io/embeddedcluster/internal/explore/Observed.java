@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a run with faults has shown.
+ * The result of a run with faults.
  *
  * @param signature equal for two failures that show one bug; empty if the test has passed
  * @param notes differences from the runs without faults, each as a part of a sentence

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.Outcome.Ending;
 import io.embeddedcluster.internal.explore.judge.Controls;
 import io.embeddedcluster.internal.explore.judge.Decision;
@@ -165,6 +166,9 @@ final class Search {
         if (first.observed().isEmpty()) {
             return withoutResult(run.planned(), first);
         }
+        if (!first.hasPassed() && first.observed().get().observation().faults() == Observation.Faults.NONE_CAME) {
+            countRunWithoutFault(first);
+        }
         if (isStopped && !first.hasPassed()) {
             return CaseResult.of(Result.NOT_TRIED, "");
         }
@@ -173,6 +177,13 @@ final class Search {
                 .collect(Collectors.toSet());
         return new FurtherRuns(run, first, new Evidence(first.observed().get().observation(), variants, List.of()))
                 .decide();
+    }
+
+    private void countRunWithoutFault(Outcome outcome) {
+        if (!outcome.hasPassed() && controls.failedCount() == 0) {
+            firstFailureWithoutFault = Calibration.inBrackets(outcome);
+        }
+        controls = controls.plus(outcome.hasPassed());
     }
 
     private CaseResult withoutResult(Case planned, Outcome outcome) {
@@ -295,10 +306,7 @@ final class Search {
         private void control() {
             Outcome control = runs.execute(run.way().runner(), QuietRun.control());
             if (control.hasBegun()) {
-                controls = controls.plus(control.hasPassed());
-            }
-            if (controls.failedCount() == 1 && firstFailureWithoutFault.isEmpty()) {
-                firstFailureWithoutFault = Calibration.inBrackets(control);
+                countRunWithoutFault(control);
             }
         }
 

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What one run has left in the history, in the lists of effects, and on the servers.
+ * The traces of one run in the history, in the lists of effects, and on the servers.
  *
  * @param findings the story of the first finding of each name and subject, the oldest first
  * @param facts what the servers know about undone work
