@@ -494,6 +494,6 @@ public final class Cluster implements RunningCluster {
      */
     @Override
     public void close() {
-        Checks.close(engine);
+        ClusterParts.of(this).active().closeCluster(() -> Checks.close(engine));
     }
 }

@@ -20,6 +20,9 @@ public interface MomentFaults {
      * Waits for the moment, injects the fault, and undoes the fault again. From then on, a check of effects first waits for the recovery, and gives a
      * missing effect some seconds to come.
      *
+     * <p>If the fault never fires, and the test has neither asked nor closed it, the test fails at its end with a list of the moments that have
+     * occurred. Without JUnit, closing the first cluster of the world throws this {@link AssertionError}.
+     *
      * @param fault a name such as {@code kill-instance-after}
      * @throws IllegalArgumentException if no system of the world has such a fault; the message lists the names
      */

@@ -4,23 +4,26 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.ForwardingClusterFaults;
 import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.zeromq.internal.message.MessageRules;
 
 /** Injects faults into a link between ZeroMQ sockets. Threading: any thread but an event loop. */
 public final class ZeroMqFaults extends ForwardingClusterFaults {
     private final ClusterNode node;
-    private final ZeroMqMessageFaults messages;
+    private final MessageRules rules;
+    private final ActiveFaults active;
 
     ZeroMqFaults(EngineHandle handle, MessageRules rules) {
         super(handle.faults());
         this.node = handle.nodes().get(0);
-        this.messages = new ZeroMqMessageFaults(rules, handle.activeFaults());
+        this.rules = rules;
+        this.active = handle.activeFaults();
     }
 
     /** {@return the faults of whole messages, in both directions} */
     public ZeroMqMessageFaults message() {
-        return messages;
+        return new ZeroMqMessageFaults(rules, active.beginChain("the messages of " + node.name(), "drop()"));
     }
 
     /** {@return the faults of the connections and their bytes, in both directions} */

@@ -133,6 +133,7 @@ final class FaultRun extends Run {
         WithFaults(Trial trial) {
             this.trial = trial;
             world = trial.world();
+            world.members().forEach(member -> member.active().unfired().silence());
             log = StepLog.begin(world.moments());
             senders = Senders.begin(world.moments());
             armed = planned.aims().stream()

@@ -8,21 +8,49 @@ import io.embeddedcluster.internal.engine.InjectedFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The active faults of one cluster. Threading: any thread but an event loop. */
 public final class ActiveFaults {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Fault.class);
-
     private final Engine engine;
-    private final List<ActiveFault> active = new ArrayList<>();
+    private final List<ActiveFault> active;
+    private final UnfiredFaults unfired;
 
     /** Begins without faults. */
     public ActiveFaults(Engine engine) {
+        this(engine, new ArrayList<>(), new UnfiredFaults());
+    }
+
+    private ActiveFaults(Engine engine, List<ActiveFault> active, UnfiredFaults unfired) {
         this.engine = engine;
+        this.active = active;
+        this.unfired = unfired;
+    }
+
+    /**
+     * Returns the same faults for a chain of calls that has only selected a target so far. The last call of the chain must call {@link #require},
+     * {@link #add} or {@link #endChain} on the result. Otherwise the user gets a line.
+     *
+     * @param selection as in {@code the disk of broker-1}
+     * @param lastCall an example, such as {@code full()}
+     */
+    public ActiveFaults beginChain(String selection, String lastCall) {
+        ActiveFaults chain = new ActiveFaults(engine, active, unfired);
+        unfired.add(
+                chain,
+                () -> Optional.of("The test has selected " + selection
+                        + ", but has injected no fault (expected: a last call such as " + lastCall + ")"));
+        return chain;
+    }
+
+    /** Notes that the chain of {@link #beginChain} has got its last call. */
+    public void endChain() {
+        unfired.remove(this);
     }
 
     /**
@@ -32,6 +60,7 @@ public final class ActiveFaults {
      * @throws UnsupportedOperationException if the engine lacks the capability
      */
     public void require(Capability capability, String description) {
+        endChain();
         engine.requireOpen(capability, description);
     }
 
@@ -53,8 +82,63 @@ public final class ActiveFaults {
         synchronized (active) {
             active.add(fault);
         }
+        endChain();
+        unfired.add(fault, fault::complaint);
         engine.record("fault", fault.description);
         return fault;
+    }
+
+    /**
+     * Makes a fault fail its test if the fault never fires, and the test neither asks nor closes it.
+     *
+     * @param fault a result of {@link #add}
+     * @param explanation says why the fault has not fired
+     * @param whenClosed runs when the fault ends
+     */
+    public void demandFiring(Fault fault, Supplier<String> explanation, Runnable whenClosed) {
+        ((ActiveFault) fault).explanation = explanation;
+        ((ActiveFault) fault).endedBy(whenClosed);
+    }
+
+    /**
+     * Returns the failure of a test that has left a fault of {@link #demandFiring} unfired. The fault then gets no line.
+     *
+     * @param isOfTest gets a fault, and the thread that has injected it
+     */
+    public Optional<AssertionError> takeFailure(BiPredicate<Fault, Thread> isOfTest) {
+        List<String> complaints = unfired.take(entry -> entry.subject() instanceof ActiveFault fault
+                && fault.explanation != null
+                && fault.isInForce()
+                && isOfTest.test(fault, entry.thread()));
+        return complaints.isEmpty() ? Optional.empty() : Optional.of(new AssertionError(String.join("\n", complaints)));
+    }
+
+    /** Prints one line for each fault that has ended without firing, and for each chain without its last call. */
+    public void reportEnded() {
+        unfired.print(entry -> !(entry.subject() instanceof ActiveFault fault && fault.isInForce()));
+    }
+
+    /**
+     * Reports all faults that never fired, and closes their cluster.
+     *
+     * @throws AssertionError as {@link #takeFailure} returns it
+     */
+    public void closeCluster(Runnable closing) {
+        Optional<AssertionError> failure;
+        try {
+            failure = takeFailure((fault, thread) -> true);
+            unfired.print(entry -> true);
+        } finally {
+            closing.run();
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    /** {@return the faults and chains that have tested nothing so far} */
+    public UnfiredFaults unfired() {
+        return unfired;
     }
 
     /** {@return all active faults, oldest first} */
@@ -72,8 +156,10 @@ public final class ActiveFaults {
         private final String description;
         private final InjectedFault injected;
         private final boolean isListed;
-        /** Each function stops the wait for an event or a time that would end this fault. */
+        /** Each function stops a wait that belongs to this fault, such as the wait for an event that would end the fault. */
         private final List<Runnable> waits = new CopyOnWriteArrayList<>();
+
+        private volatile @Nullable Supplier<String> explanation;
 
         ActiveFault(String description, InjectedFault injected, boolean isListed) {
             this.description = description;
@@ -88,11 +174,24 @@ public final class ActiveFaults {
 
         @Override
         public long timesFired() {
+            unfired.remove(this);
             return injected.timesFired();
         }
 
         @Override
         public boolean isActive() {
+            unfired.remove(this);
+            return isInForce();
+        }
+
+        private Optional<String> complaint() {
+            Supplier<String> reason = explanation;
+            return injected.timesFired() > 0
+                    ? Optional.empty()
+                    : Optional.of("A fault never fired: " + description + (reason == null ? "" : ". " + reason.get()));
+        }
+
+        private boolean isInForce() {
             synchronized (active) {
                 return active.contains(this) && !injected.hasGivenUp();
             }
@@ -111,7 +210,7 @@ public final class ActiveFaults {
 
         private Fault endedBy(Runnable wait) {
             waits.add(wait);
-            if (!isActive()) {
+            if (!isInForce()) {
                 wait.run(); // the fault has ended already
             }
             return this;
@@ -126,16 +225,16 @@ public final class ActiveFaults {
             }
             waits.forEach(Runnable::run);
             injected.end();
-            long count = timesFired();
+            long count = injected.timesFired();
             engine.record("heal", description + " fired=" + count);
-            if (count == 0) {
-                LOGGER.warn("a fault has ended, but it never fired: {}", description);
+            if (count > 0) {
+                unfired.remove(this);
             }
         }
 
         @Override
         public String toString() {
-            return description + " (fired " + timesFired() + " times)";
+            return description + " (fired " + injected.timesFired() + " times)";
         }
     }
 }

@@ -49,7 +49,7 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
 
     /** {@return the faults that are in force} */
     public ActiveFaults active() {
-        return target().active;
+        return faults.active;
     }
 
     /** {@return the cluster as a schedule sees it} */

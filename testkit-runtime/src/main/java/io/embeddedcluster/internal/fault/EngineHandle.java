@@ -111,7 +111,7 @@ public class EngineHandle implements RunningCluster {
 
     @Override
     public final void close() {
-        engine.close();
+        active.closeCluster(engine::close);
         engine.effects().unusedChecks().requireNone();
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public class FaultInjector implements ClusterFaults {
 
     private final Engine engine;
-    private final ActiveFaults active;
+    final ActiveFaults active;
     private final Supplier<? extends List<? extends ClusterNode>> nodes;
     private @Nullable ChaosTarget target;
     private final RecordFiles recordFiles;
@@ -150,14 +150,18 @@ public class FaultInjector implements ClusterFaults {
 
     @Override
     public LinkFaults link(FaultTarget from, FaultTarget to) {
-        return chosen(List.of(linkName(from, to)));
+        return selected(List.of(linkName(from, to)));
     }
 
     @Override
     public LinkFaults between(FaultTarget one, FaultTarget other) {
         List<LinkName> links = new ArrayList<>();
         addBoth(links, linkName(one, other));
-        return chosen(links);
+        return selected(links);
+    }
+
+    private LinkInjector selected(List<LinkName> links) {
+        return new LinkInjector(engine, active.beginChain("the links " + links, "cut()"), List.copyOf(links), 1);
     }
 
     private LinkName linkName(FaultTarget from, FaultTarget to) {
@@ -174,17 +178,21 @@ public class FaultInjector implements ClusterFaults {
 
     @Override
     public DiskFaults disk(FaultTarget node) {
-        return new DiskInjector(engine, active, nodeName(node), recordFiles, Firing.ALWAYS);
+        return new DiskInjector(engine, beginChain("the disk", node, "full()"), nodeName(node), recordFiles, Firing.ALWAYS);
     }
 
     @Override
     public ClockFaults clock(FaultTarget node) {
-        return new ClockInjector(engine, active, nodeName(node));
+        return new ClockInjector(engine, beginChain("the clock", node, "ahead(time)"), nodeName(node));
     }
 
     @Override
     public CertificateFaults certificate(FaultTarget node) {
-        return new CertificateInjector(engine, active, nodeName(node));
+        return new CertificateInjector(engine, beginChain("the certificate", node, "expired()"), nodeName(node));
+    }
+
+    private ActiveFaults beginChain(String part, FaultTarget node, String lastCall) {
+        return active.beginChain(part + " of " + nodeName(node), lastCall);
     }
 
     /**
@@ -201,7 +209,7 @@ public class FaultInjector implements ClusterFaults {
 
     @Override
     public FaultSchedule schedule(long seed) {
-        return SeededSchedule.of(() -> List.of(target()), seed);
+        return SeededSchedule.ofTest(() -> List.of(target()), seed);
     }
 
     final synchronized ChaosTarget target() {

@@ -43,7 +43,7 @@ public class NodeInjector {
      * @param request what the user calls the requests
      */
     public final RequestChoice requests(String request, Set<String> apis) {
-        return RequestChoice.of(engine, active, nodes, request, apis);
+        return RequestChoice.of(engine, active.beginChain(request + " at " + nodes, "reset()"), nodes, request, apis);
     }
 
     /** {@return the messages that these nodes send without a request} */
@@ -53,7 +53,7 @@ public class NodeInjector {
 
     /** Selects the moments at which one of these nodes writes this event into the journal. */
     public final CrashPoints at(Event event) {
-        return new CrashInjector(engine, active, nodes, event, Firing.ALWAYS);
+        return new CrashInjector(engine, active.beginChain(event + " at " + nodes, "crash()"), nodes, event, Firing.ALWAYS);
     }
 
     /** Makes the nodes slower by this factor. */

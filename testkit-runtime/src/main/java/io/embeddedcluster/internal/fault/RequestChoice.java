@@ -109,8 +109,8 @@ public final class RequestChoice {
     RequestLog record() {
         String description = describe("record");
         RecordedRequests recorded = new RecordedRequests();
-        return recorded.during(active.add(
-                description, engine.edges().watch(nodes, description, this::contains, firing, recorded::add)));
+        InjectedFault watch = engine.edges().watch(nodes, description, this::contains, firing, recorded::add);
+        return recorded.during(UnfiredFaults.ignoring(() -> active.add(description, watch)));
     }
 
     private String describe(String what) {

@@ -59,6 +59,17 @@ public record SeededSchedule(
                 targets, seed, List.of(), List.of(), false, Optional.empty(), EVERY, DURING, Engine.WAIT_LIMIT);
     }
 
+    /** As {@link #of}, for a test that must start the schedule. Only the start of a schedule asks for its targets. */
+    public static SeededSchedule ofTest(Supplier<List<ChaosTarget>> targets, long seed) {
+        ActiveFaults chain = targets.get().get(0).active.beginChain("the schedule with the seed " + seed, "start()");
+        return of(
+                () -> {
+                    chain.endChain();
+                    return targets.get();
+                },
+                seed);
+    }
+
     /** {@return a schedule with the default times for the members of a world} */
     public static SeededSchedule forAll(Supplier<List<ClusterParts>> members, long seed) {
         return of(() -> members.get().stream().map(ClusterParts::target).toList(), seed);
@@ -125,11 +136,11 @@ public record SeededSchedule(
         CompletableFuture<Fault> listed = new CompletableFuture<>();
         Runnable stop = first.get(0).engine.repeat("schedule", every, () -> {
             Fault schedule = listed.join();
-            if (!nemesis.turn()) {
+            if (!UnfiredFaults.ignoring(nemesis::turn)) {
                 schedule.close();
             }
         });
-        listed.complete(first.get(0).active.add(toString(), new Turns(nemesis, stop)));
+        listed.complete(UnfiredFaults.ignoring(() -> first.get(0).active.add(toString(), new Turns(nemesis, stop))));
         return new Running(listed.join(), nemesis::mustLast);
     }
 

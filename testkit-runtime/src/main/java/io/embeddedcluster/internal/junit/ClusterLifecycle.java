@@ -113,8 +113,14 @@ abstract class ClusterLifecycle extends FailureReports
     public void afterEach(ExtensionContext context) {
         FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FaultCleanup.class, FaultCleanup.class);
         if (faults != null) {
+            Optional<AssertionError> unfired =
+                    context.getExecutionException().isPresent() ? Optional.empty() : faults.unfiredMoment();
             faults.testEnds(ordersItsMethods(context));
             TestWorlds.links(context).forEach(link -> link.faults().heal());
+            TestWorlds.links(context).forEach(link -> ClusterParts.of(link).active().reportEnded());
+            if (unfired.isPresent()) {
+                throw unfired.get();
+            }
         }
         ClusterDeclaration.find(system, context)
                 .flatMap(ClusterDeclaration::runningCluster)

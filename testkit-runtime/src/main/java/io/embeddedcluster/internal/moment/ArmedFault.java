@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.internal.journal.Wakeups;
@@ -186,7 +187,7 @@ public final class ArmedFault implements Moments.Listener {
         hit = now;
         occurrence.member().engine().record("fault-fired", now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.
-        Thread thread = new Thread(group, () -> act(faultType, held), "embedded-cluster-fault");
+        Thread thread = new Thread(group, () -> UnfiredFaults.runIgnoring(() -> act(faultType, held)), "embedded-cluster-fault");
         thread.setDaemon(true);
         thread.start();
         return true;

@@ -1,34 +1,51 @@
 package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.world.MomentFaults;
 
-/** Lets a test inject a fault at a moment. */
-public record MomentInjector(Moments moments, String moment, int call) implements MomentFaults {
+/**
+ * Lets a test inject a fault at a moment.
+ *
+ * @param chain the faults of the first member of the world
+ */
+public record MomentInjector(Moments moments, ActiveFaults chain, String moment, int call) implements MomentFaults {
 
-    /** Checks the values. */
+    /** Checks the number. */
     public MomentInjector {
-        if (!moment.matches("[A-Z][A-Z0-9_.-]*( .+)?")) {
-            throw new IllegalArgumentException(
-                    "moment: \"" + moment + "\" (expected: a name such as PRODUCE of topic orders by shipper)");
-        }
         if (call < 1) {
             throw new IllegalArgumentException("onCall: " + call + " (expected: at least 1)");
         }
     }
 
+    /** Selects the first occurrence of a moment. */
+    public static MomentFaults at(Moments moments, String moment) {
+        if (!moment.matches("[A-Z][A-Z0-9_.-]*( .+)?")) {
+            throw new IllegalArgumentException(
+                    "moment: \"" + moment + "\" (expected: a name such as PRODUCE of topic orders by shipper)");
+        }
+        ActiveFaults chain = moments.members().get(0).active().beginChain("the moment " + moment, "inject(fault)");
+        return new MomentInjector(moments, chain, moment, 1);
+    }
+
     @Override
     public MomentFaults onCall(int number) {
-        return new MomentInjector(moments, moment, number);
+        return new MomentInjector(moments, chain, moment, number);
     }
 
     @Override
     public Fault inject(String fault) {
-        ArmedFault armed = new ArmedFault(moments, new ArmedFault.Aim(moment, call, fault));
+        chain.endChain();
+        ArmedFault.Aim aim = new ArmedFault.Aim(moment, call, fault);
+        ArmedFault armed = new ArmedFault(moments, aim);
         if (!armed.knownFaultTypes().contains(fault)) {
             throw new IllegalArgumentException("fault: " + fault
                     + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");
         }
-        return armed.arm();
+        SeenMoments seen = new SeenMoments(aim);
+        Runnable removal = moments.listen(seen);
+        Fault injected = armed.arm();
+        chain.demandFiring(injected, seen::explain, removal);
+        return injected;
     }
 }

@@ -105,12 +105,12 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
 
     @Override
     public FaultSchedule schedule(long seed) {
-        return SeededSchedule.forAll(members, seed);
+        return SeededSchedule.ofTest(SeededSchedule.forAll(members, seed).targets(), seed);
     }
 
     @Override
     public MomentFaults at(String moment) {
-        return new MomentInjector(moments, moment, 1);
+        return MomentInjector.at(moments, moment);
     }
 
     @Override

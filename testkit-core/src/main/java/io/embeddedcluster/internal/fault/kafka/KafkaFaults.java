@@ -89,18 +89,18 @@ public class KafkaFaults extends FaultInjector implements Faults {
     @Override
     public GroupFaults group(String groupId) {
         requireBrokers(engine);
-        return new KafkaGroupFaults(engine, active, groupId);
+        return new KafkaGroupFaults(engine, active.beginChain("group " + groupId, "expelAll()"), groupId);
     }
 
     @Override
     public TransactionFaults transaction(String transactionalId) {
         requireBrokers(engine);
-        return new KafkaTransactionFaults(engine, active, transactionalId);
+        return new KafkaTransactionFaults(engine, active.beginChain("transactional id " + transactionalId, "timeOut()"), transactionalId);
     }
 
     @Override
     public Reaction when(Event event) {
-        return new EventReaction(engine, active, event, entry -> new KafkaFaultsAtEvent(nodes, engine, active, entry));
+        return new EventReaction(engine, active.beginChain("the event " + event, "then(action)"), event, entry -> new KafkaFaultsAtEvent(nodes, engine, active, entry));
     }
 
     @Override

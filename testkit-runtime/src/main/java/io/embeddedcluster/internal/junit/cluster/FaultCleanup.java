@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Removes the faults that tests leave in force on their cluster, and brings back the nodes that they have stopped or paused. Faults from before
@@ -18,6 +19,7 @@ public final class FaultCleanup {
     private final RunningCluster cluster;
     private final NodeRecovery recovery;
     private int runningTests;
+    private boolean haveTestsOverlapped;
     private boolean followsOtherTest;
     private List<Fault> older = List.of();
     private List<? extends ClusterNode> absentBefore = List.of();
@@ -29,6 +31,7 @@ public final class FaultCleanup {
 
     /** Counts one more test that uses the cluster. */
     public synchronized void testBegins() {
+        haveTestsOverlapped = runningTests > 0;
         if (runningTests++ == 0) {
             recovery.bringBack();
             if (followsOtherTest) {
@@ -39,8 +42,16 @@ public final class FaultCleanup {
         }
     }
 
+    /** {@return the failure of a test that has left a fault at a moment unfired} The thread of the test must call this before {@link #testEnds}. */
+    public synchronized Optional<AssertionError> unfiredMoment() {
+        return ClusterParts.of(cluster)
+                .active()
+                .takeFailure((fault, thread) ->
+                        !older.contains(fault) && (!haveTestsOverlapped || thread.equals(Thread.currentThread())));
+    }
+
     /**
-     * Counts one test less. After the last test, removes the faults that the tests have left.
+     * Counts one test less. After the last test, removes the faults that the tests have left, and names the faults that never fired.
      *
      * @param keepsNodes whether the next test expects the nodes as this test leaves them
      */
@@ -49,6 +60,7 @@ public final class FaultCleanup {
             cluster.faults().active().stream()
                     .filter(fault -> !older.contains(fault))
                     .forEach(Fault::close);
+            ClusterParts.of(cluster).active().reportEnded();
             followsOtherTest = !keepsNodes;
             if (!keepsNodes) {
                 recovery.bringBackLater(absent().stream()

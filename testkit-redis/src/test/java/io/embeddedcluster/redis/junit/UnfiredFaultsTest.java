@@ -1,0 +1,174 @@
+package io.embeddedcluster.redis.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.World;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import redis.clients.jedis.JedisPooled;
+
+/** What the user learns about faults that have tested nothing. */
+@Isolated("reads the standard error stream")
+class UnfiredFaultsTest {
+
+    private final PrintStream console = System.err;
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    @BeforeEach
+    void capture() {
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    }
+
+    @AfterEach
+    void restore() {
+        System.setErr(console);
+    }
+
+    private List<String> lines() {
+        return printed.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.contains("never fired") || line.contains("injected no fault"))
+                .toList();
+    }
+
+    private static TestExecutionResult run(String name) {
+        return EngineTestKit.engine("junit-jupiter")
+                .selectors(selectMethod(FaultsTestCase.class, name, World.class, RedisCluster.class, JedisPooled.class))
+                .execute()
+                .testEvents()
+                .finished()
+                .list()
+                .get(0)
+                .getRequiredPayload(TestExecutionResult.class);
+    }
+
+    @Test
+    void misspelledMomentFailsTheTestAndListsTheMoments() {
+        assertThat(run("misspelled").getThrowable().orElseThrow())
+                .hasMessage("A fault never fired: wait for the moment of"
+ + " late-answer at INCR of key cuont, call 1. Its moment has not occurred. These moments have"
+                        + " occurred: \"INCR of key count\" (2 times), \"GET of key count\" (once)");
+        assertThat(lines()).isEmpty();
+    }
+
+    @Test
+    void callThatNeverComesFailsTheTest() {
+        assertThat(run("lateCall").getThrowable().orElseThrow()).hasMessageContaining("Its moment has occurred once.");
+    }
+
+    @Test
+    void faultsThatFiredOrWereAskedPassInSilence() {
+        assertThat(run("firedOrAsked").getThrowable()).isEmpty();
+        assertThat(lines()).isEmpty();
+    }
+
+    @Test
+    void failedOrAbortedTestKeepsItsOwnResult() {
+        assertThat(run("failing").getThrowable().orElseThrow()).hasMessageContaining("its own failure");
+        assertThat(run("aborted").getStatus()).isEqualTo(TestExecutionResult.Status.ABORTED);
+        assertThat(lines()).hasSize(2).allMatch(line -> line.contains("No moment has occurred"));
+    }
+
+    @Test
+    void otherFaultsAndUnfinishedChainsGetOneLineEach() {
+        assertThat(run("idle").getThrowable()).isEmpty();
+        assertThat(lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("never fired", "INCR of key closed"),
+                        line -> assertThat(line).contains("never fired", "reset of DECR"),
+                        line -> assertThat(line).contains("selected GET at", "reset()"),
+                        line -> assertThat(line).contains("selected the moment INCR", "inject(fault)"),
+                        line -> assertThat(line).contains("selected the schedule", "start()"));
+    }
+
+    @Test
+    void faultsOfASchedulePassInSilence() {
+        assertThat(run("scheduled").getThrowable()).isEmpty();
+        assertThat(lines()).isEmpty();
+    }
+
+    @Test
+    void withoutJunitTheEndOfTheClusterFails() {
+        assertThatThrownBy(() -> {
+                    try (RedisCluster redis = RedisCluster.builder().start();
+                            World world = World.of(redis)) {
+                        world.faults().at("INCR of key count").inject("lose-answer");
+                    }
+                })
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("never fired");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    @SuppressWarnings("CheckReturnValue") // These tests make the mistake on purpose.
+    static class FaultsTestCase {
+        @Test
+        void misspelled(World world, RedisCluster redis, JedisPooled jedis) {
+            world.faults().at("INCR of key cuont").inject("late-answer");
+            jedis.get("count");
+            jedis.incr("count");
+            jedis.incr("count");
+        }
+
+        @Test
+        void lateCall(World world, RedisCluster redis, JedisPooled jedis) {
+            world.faults().at("INCR of key count").onCall(2).inject("late-answer");
+            jedis.incr("count");
+        }
+
+        @Test
+        void firedOrAsked(World world, RedisCluster redis, JedisPooled jedis) {
+            world.faults().at("INCR of key count").inject("late-answer");
+            Fault asked = world.faults().at("INCR of key other").inject("late-answer");
+            Fault closed = redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
+            jedis.incr("count");
+            closed.close();
+            assertThat(asked.timesFired() + closed.timesFired()).isZero();
+        }
+
+        @Test
+        void failing(World world, RedisCluster redis, JedisPooled jedis) {
+            world.faults().at("INCR of key count").inject("late-answer");
+            throw new AssertionError("its own failure");
+        }
+
+        @Test
+        void aborted(World world, RedisCluster redis, JedisPooled jedis) {
+            world.faults().at("INCR of key count").inject("late-answer");
+            abort();
+        }
+
+        @Test
+        void idle(World world, RedisCluster redis, JedisPooled jedis) {
+            world.faults().at("INCR of key closed").inject("late-answer").close();
+            redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
+            redis.faults().on(redis.nodes().get(0)).command("GET").once();
+            world.faults().at("INCR").onCall(2);
+            world.faults().schedule(1).killLeaders();
+        }
+
+        @Test
+        void scheduled(World world, RedisCluster redis, JedisPooled jedis) {
+            world.faults()
+                    .schedule(1)
+                    .inOrder(FaultKind.LOSE_ANSWERS, FaultKind.REFUSE)
+                    .every(Duration.ofMillis(10))
+                    .run();
+        }
+    }
+}
