@@ -2,6 +2,9 @@ package io.embeddedcluster.junit5;
 
 import io.embeddedcluster.internal.junit.InjectedResource;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
@@ -15,6 +18,11 @@ final class KafkaProducerProvider implements ResourceProvider {
     public InjectedResource provide(ResourceRequest request) {
         KafkaProducer<?, ?> producer = new KafkaProducer<>(KafkaClientConfig.of(
                 request, KafkaSerdes.serializers(request), "KafkaProducer", ProducerConfig.configDef()));
-        return new InjectedResource(producer, () -> producer.close(CLOSE_TIMEOUT));
+        // A producer shows its generated id only in its metrics.
+        Set<String> ids = producer.metrics().keySet().stream()
+                .flatMap(metric -> Stream.ofNullable(metric.tags().get("client-id")))
+                .collect(Collectors.toSet());
+        return new InjectedResource(producer, () -> producer.close(CLOSE_TIMEOUT))
+                .asSenderOfTest(request.cluster(), sent -> ids.contains(sent.clientId()));
     }
 }

@@ -41,6 +41,11 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
     }
 
     @Override
+    public void noteSenders(TemplateSenders templates) {
+        templates.watchKafka();
+    }
+
+    @Override
     public void requireNoOtherDeclaration(Class<?> testClass) {
         AnnotationSupport.findAnnotatedMethods(testClass, ClusterTemplate.class, HierarchyTraversalMode.TOP_DOWN)
                 .forEach(method -> {

@@ -18,6 +18,11 @@ enum RabbitSpringSystem implements SpringSystem<RabbitCluster> {
         context.getBeanFactory().addBeanPostProcessor(new RabbitConnection(rabbit));
     }
 
+    @Override
+    public void noteSenders(TemplateSenders templates) {
+        templates.watchRabbit();
+    }
+
     /** An application with a client for each protocol can use AMQP 1.0 for another server. */
     private static void refuseAmqpOnePointZero() {
         boolean hasOnePointZero = ClusterBeans.firstType(

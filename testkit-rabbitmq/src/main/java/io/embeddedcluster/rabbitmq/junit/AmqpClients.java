@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.junit.InjectedResource;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.world.ClusterStateException;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +24,10 @@ final class AmqpClients {
 
     static InjectedResource provide(RabbitCluster rabbit, Class<?> type) {
         ClusterFactory factory = new ClusterFactory(rabbit);
+        List<Socket> sockets = new CopyOnWriteArrayList<>();
+        if (type != ConnectionFactory.class) { // the application can get its connections from the factory too
+            factory.setSocketConfigurator(factory.getSocketConfigurator().andThen(sockets::add));
+        }
         try {
             Object client = type == ConnectionFactory.class
                     ? factory
@@ -30,7 +35,8 @@ final class AmqpClients {
                             ? factory.newConnection()
                             : factory.newConnection().createChannel();
             return new InjectedResource(
-                    client, () -> factory.connections.forEach(connection -> connection.abort(CLOSE_TIMEOUT_MILLIS)));
+                    client, () -> factory.connections.forEach(connection -> connection.abort(CLOSE_TIMEOUT_MILLIS)))
+.asSenderOfTest(rabbit, request -> sockets.stream().anyMatch(socket -> request.peer().endsWith(":" + socket.getLocalPort())));
         } catch (IOException | TimeoutException e) {
             throw new ClusterStateException("cannot connect to " + rabbit.addresses() + ": " + e, e);
         }

@@ -87,6 +87,11 @@ public class SystemAdapter {
         return List.of();
     }
 
+    /** {@return the beginnings of the full names of the client methods in which a test waits while its message travels} Threading: any thread. */
+    public List<String> sendingMethods() {
+        return List.of();
+    }
+
     /** {@return whether a message to this subject can end up in the topic or queue with this name} Threading: any thread. */
     public boolean mayLeadTo(RequestSubject target, String queue) {
         return target.name().equals(queue);

@@ -135,7 +135,7 @@ final class FaultRun extends Run {
             world = trial.world();
             world.members().forEach(member -> member.active().unfired().silence());
             log = StepLog.begin(world.moments());
-            senders = Senders.begin(world.moments());
+            senders = Senders.begin(world.moments(), baselines.first().counts());
             armed = planned.aims().stream()
                     .map(aim -> new ArmedFault(world.moments(), aim))
                     .toList();

@@ -115,18 +115,25 @@ final class Plan {
 
     /** {@return the position of each occurrence to try} */
     private static Map<Integer, String> calls(Moment moment, Option faultType) {
-        int count = moment.counts().getOrDefault(faultType.side(), 0);
+        List<Integer> all = targets(moment, faultType);
         Map<Integer, String> calls = new LinkedHashMap<>();
-        if (count > 0) {
-            calls.put(middle(count), "middle");
-            calls.putIfAbsent(count, "last");
-            calls.putIfAbsent(1, "first");
+        if (!all.isEmpty()) {
+            calls.put(middle(all), "middle");
+            calls.putIfAbsent(all.get(all.size() - 1), "last");
+            calls.putIfAbsent(all.get(0), "first");
         }
         return calls;
     }
 
-    private static int middle(int count) {
-        return (count + 1) / 2;
+    /** {@return the numbers of the calls that a fault may hit} The test and the application can share a moment. */
+    private static List<Integer> targets(Moment moment, Option faultType) {
+        return faultType.traits().contains(FaultType.Trait.SPARES_INPUT)
+                ? moment.callsOfApplication(faultType.side())
+                : moment.calls(faultType.side());
+    }
+
+    private static int middle(List<Integer> calls) {
+        return calls.get((calls.size() - 1) / 2);
     }
 
     /** The second fault hits the next occurrence of the moment, which is the retry or the recovery. */
@@ -134,10 +141,10 @@ final class Plan {
         List<Option> best = allowed(moment)
                 .filter(faultType -> faultType.rank() <= LAST_RANK_OF_PAIRS
                         && moment.role() != RequestRole.READS
-                        && moment.counts().containsKey(faultType.side()))
+                        && !targets(moment, faultType).isEmpty())
                 .toList();
         return best.stream().flatMap(first -> {
-            int call = middle(moment.counts().getOrDefault(first.side(), 1));
+            int call = middle(targets(moment, first));
             return best.stream()
                     .filter(second -> second.side() == first.side())
                     .map(second -> new Case(

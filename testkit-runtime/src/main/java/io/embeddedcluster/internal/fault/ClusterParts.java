@@ -57,6 +57,11 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
         return faults.target();
     }
 
+    /** {@return the senders of messages, as far as the testkit knows them} */
+    public KnownSenders senders() {
+        return faults.senders;
+    }
+
     /** {@return the history, if the nodes can record it} */
     public Optional<History> history() {
         return engine().hasHistory() ? Optional.of(engine().history()) : Optional.empty();

@@ -37,6 +37,7 @@ public class FaultInjector implements ClusterFaults {
     private @Nullable ChaosTarget target;
     private final RecordFiles recordFiles;
     private final Clients clients = new AllClients();
+    final KnownSenders senders = new KnownSenders();
 
     /**
      * Makes the faults of a cluster that has no topics.

@@ -19,6 +19,9 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
     /** Lets a run execute the test method. {@link #finish} must follow. */
     void begin(Run run) throws Throwable {
         context.getStore(NAMESPACE).put(Run.class, run);
+        TestWorlds.declarations(context)
+                .forEach(cluster ->
+                        cluster.otherOwner().ifPresent(owner -> owner.noteSenders(context, this::isClassOfTest)));
         run.begin(this);
     }
 

@@ -2,9 +2,12 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.moment.SendLog.Send;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Counts the moments of one run without faults. Threading: any thread. */
 public final class MomentCounter implements Moments.Listener, AutoCloseable {
@@ -32,9 +36,22 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private static final class Tally {
         private final Occurrence first;
         private final Map<FaultType.Side, Integer> counts = new EnumMap<>(FaultType.Side.class);
+        private final Map<FaultType.Side, List<Send>> sends = new EnumMap<>(FaultType.Side.class);
 
         Tally(Occurrence first) {
             this.first = first;
+        }
+
+        MomentCounts.Moment moment(String name, List<MomentCounts.Option> options, Set<String> targets) {
+            Map<FaultType.Side, Set<Integer>> inputCalls = new EnumMap<>(FaultType.Side.class);
+            sends.forEach((side, all) -> inputCalls.put(
+                    side,
+                    IntStream.rangeClosed(1, all.size())
+                            .filter(call -> all.get(call - 1).isOfTest()
+                                    && MomentCounts.isFor(targets, all.get(call - 1).occurrence()))
+                            .boxed()
+                            .collect(Collectors.toSet())));
+            return new MomentCounts.Moment(name, first.role(), new EnumMap<>(counts), options, inputCalls);
         }
     }
 
@@ -44,6 +61,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final Map<String, Tally> wide = new LinkedHashMap<>();
     private final Map<String, Tally> widest = new LinkedHashMap<>();
     private final Set<String> sentFirst = new HashSet<>();
+    private final Map<RequestSubject, ClusterParts> sentTo = new LinkedHashMap<>();
+    private final SendLog sendLog = new SendLog();
     private final Set<String> received = new LinkedHashSet<>();
     private final Set<String> receivers = new HashSet<>();
 
@@ -74,10 +93,11 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         if (stepCount > MOST_STEPS) {
             return Optional.empty();
         }
-        countEachSubject(bySubject, occurrence::name, occurrence);
-        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence);
-        count(wide, occurrence.wideName(), occurrence);
-        count(widest, occurrence.widestName(), occurrence);
+        Optional<Send> send = sendLog.add(occurrence);
+        countEachSubject(bySubject, occurrence::name, occurrence, send);
+        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence, send);
+        count(wide, occurrence.wideName(), occurrence, send);
+        count(widest, occurrence.widestName(), occurrence, send);
         if (occurrence.isEffect()) {
             note(lists, occurrence);
         } else if (occurrence.role() == RequestRole.RECEIVES) {
@@ -86,10 +106,19 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
             noteReader(occurrence);
         } else if (occurrence.role() == RequestRole.DELIVERS) {
             note(received, occurrence);
-        } else if (occurrence.role() == RequestRole.SENDS && received.isEmpty()) {
-            note(sentFirst, occurrence);
+        } else if (occurrence.role() == RequestRole.SENDS) {
+            noteTargets(occurrence);
         }
         return Optional.empty();
+    }
+
+    private void noteTargets(Occurrence send) {
+        if (received.isEmpty()) {
+            note(sentFirst, send);
+        }
+        if (sentTo.size() < MOST_NAMES) {
+            send.subjects().forEach(subject -> sentTo.putIfAbsent(subject, send.member()));
+        }
     }
 
     @Override
@@ -153,15 +182,15 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     private static void countEachSubject(
-            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence) {
-        occurrence.subjects().stream().map(naming).distinct().forEach(name -> count(tallies, name, occurrence));
+            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence, Optional<Send> send) {
+        occurrence.subjects().stream().map(naming).distinct().forEach(name -> count(tallies, name, occurrence, send));
     }
 
-    private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence) {
+    private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence, Optional<Send> send) {
         if (tallies.size() < MOST_NAMES || tallies.containsKey(name)) {
-            tallies.computeIfAbsent(name, first -> new Tally(occurrence))
-                    .counts
-                    .merge(occurrence.side(), 1, Integer::sum);
+            Tally tally = tallies.computeIfAbsent(name, first -> new Tally(occurrence));
+            tally.counts.merge(occurrence.side(), 1, Integer::sum);
+            send.ifPresent(tally.sends.computeIfAbsent(occurrence.side(), first -> new ArrayList<>())::add);
         }
     }
 
@@ -171,17 +200,18 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         removal.run();
     }
 
-    /** {@return whether the test itself seems to send the message: a client receives such messages, but no client had received a message before} */
-    private boolean isInput(Occurrence occurrence) {
-        return occurrence.instance().isEmpty()
-                && !doesOnlyTheTestReceive()
-                && occurrence.role() == RequestRole.SENDS
-                && occurrence.subjects().stream()
-                        .anyMatch(subject -> sentFirst.contains(subject.name())
-                                && received.stream()
-                                        .filter(queue -> !lists.isEmpty() || !readByTest.contains(queue))
-                                        .anyMatch(queue ->
-                                                occurrence.member().adapter().mayLeadTo(subject, queue)));
+    /** {@return as {@link MomentCounts#targets}} */
+    private Set<String> targets() {
+        List<String> ofApplication = received.stream()
+                .filter(queue -> !doesOnlyTheTestReceive() && (!lists.isEmpty() || !readByTest.contains(queue)))
+                .toList();
+        return sentTo.entrySet().stream()
+                .filter(target -> {
+                    SystemAdapter adapter = target.getValue().adapter();
+                    return ofApplication.stream().anyMatch(queue -> adapter.mayLeadTo(target.getKey(), queue));
+                })
+                .map(target -> Occurrence.general(target.getKey().name()))
+                .collect(Collectors.toSet());
     }
 
     /** {@return what the counter has counted} The clusters must still run, because they know their faults. */
@@ -202,10 +232,11 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         Predicate<Occurrence> isOfApplication =
                 first -> (first.instance().isPresent() == hasInstances || mayReachInstance(first))
                         && !verifiers.contains(first.request().clientId());
+        Set<String> targets = targets();
         Function<Map<String, Tally>, Map<String, MomentCounts.Count>> copy = tallies -> {
             Map<String, MomentCounts.Count> counts = new LinkedHashMap<>();
             tallies.forEach((name, tally) -> counts.put(
-                    name, count(name, tally, options.apply(tally.first), isOfApplication.test(tally.first))));
+                    name, count(tally.moment(name, options.apply(tally.first), targets), tally.first, isOfApplication.test(tally.first))));
             return counts;
         };
         return new MomentCounts(
@@ -215,14 +246,13 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 copy.apply(widest),
                 stepCount,
                 List.copyOf(received),
-                List.copyOf(lists));
+                List.copyOf(lists),
+                targets);
     }
 
-    private MomentCounts.Count count(
-            String name, Tally tally, List<MomentCounts.Option> options, boolean isOfApplication) {
-        Occurrence first = tally.first;
+    private MomentCounts.Count count(MomentCounts.Moment moment, Occurrence first, boolean isOfApplication) {
         return new MomentCounts.Count(
-                new MomentCounts.Moment(name, first.role(), new EnumMap<>(tally.counts), options, isInput(first)),
+                moment,
                 first.wideName(),
                 first.widestName(),
                 first.subjects().stream().map(first::nameForAnyClient).toList(),

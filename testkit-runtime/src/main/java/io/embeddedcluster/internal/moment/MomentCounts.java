@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param stepCount the number of answers and effects; the counts are complete only up to {@link MomentCounter#MOST_STEPS}
  * @param sources the topics and queues from which a client has received messages
  * @param lists the lists that have got an effect
+ * @param targets the general names of the topics, queues and exchanges through which messages have reached the application
  */
 public record MomentCounts(
         Map<String, Count> bySubject,
@@ -26,7 +28,8 @@ public record MomentCounts(
         Map<String, Count> widest,
         long stepCount,
         List<String> sources,
-        List<String> lists)
+        List<String> lists,
+        Set<String> targets)
         implements Serializable {
 
     /** If one kind of request of one client has more subjects, all of them are one moment. */
@@ -46,15 +49,32 @@ public record MomentCounts(
      *
      * @param counts how often each side came, at least
      * @param faultTypes what can happen at the moment
-     * @param isInput whether the test itself seems to send the message
+     * @param inputCalls for each side, the numbers of the calls in which the test seems to send a message to the application
      */
     public record Moment(
             String name,
             RequestRole role,
             Map<FaultType.Side, Integer> counts,
             List<Option> faultTypes,
-            boolean isInput)
-            implements Serializable {}
+            Map<FaultType.Side, Set<Integer>> inputCalls)
+            implements Serializable {
+
+        /** {@return the numbers of the calls on one side, from 1} */
+        public List<Integer> calls(FaultType.Side side) {
+            return IntStream.rangeClosed(1, counts.getOrDefault(side, 0)).boxed().toList();
+        }
+
+        /** {@return the numbers of the calls on one side that are no input of the test} */
+        public List<Integer> callsOfApplication(FaultType.Side side) {
+            Set<Integer> ofTest = inputCalls.getOrDefault(side, Set.of());
+            return calls(side).stream().filter(call -> !ofTest.contains(call)).toList();
+        }
+
+        /** {@return whether all occurrences are input of the test} */
+        public boolean isInput() {
+            return counts.keySet().stream().allMatch(side -> callsOfApplication(side).isEmpty());
+        }
+    }
 
     /**
      * One moment, with the other names of its first occurrence.
@@ -70,6 +90,11 @@ public record MomentCounts(
             boolean isOfApplication,
             boolean isReadingOfTest)
             implements Serializable {}
+
+    /** {@return whether a send goes to one of these {@link #targets}} */
+    static boolean isFor(Set<String> targets, Occurrence send) {
+        return send.subjects().stream().anyMatch(subject -> targets.contains(Occurrence.general(subject.name())));
+    }
 
     /** {@return how often the servers have answered at a moment} */
     public int answerCount(String moment) {
@@ -131,9 +156,11 @@ public record MomentCounts(
     private static Moment least(Count own, Map<String, Count> others) {
         Moment moment = own.moment();
         Map<FaultType.Side, Integer> counts = new EnumMap<>(moment.counts());
+        // If the test and the application share a moment, a smaller count could cut off all calls of the application.
         Optional.ofNullable(others.get(moment.name()))
+                .filter(other -> moment.inputCalls().values().stream().allMatch(Set::isEmpty) || moment.isInput())
                 .ifPresent(other -> counts.replaceAll(
                         (side, count) -> Math.min(count, other.moment().counts().getOrDefault(side, count))));
-        return new Moment(moment.name(), moment.role(), counts, moment.faultTypes(), moment.isInput());
+        return new Moment(moment.name(), moment.role(), counts, moment.faultTypes(), moment.inputCalls());
     }
 }

@@ -1,58 +1,65 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
-import java.util.Collection;
-import java.util.HashMap;
+import io.embeddedcluster.internal.moment.SendLog.Send;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Tells the connections on which the application sends messages from the connections of the test. Without instances, a connection belongs to the test if it
- * has sent before the first delivery to a consumer.
+ * Knows in a run with faults whether a fault may have hit the input of the test. An input is a message that the test sends, and that the application
+ * receives.
  *
  * <p>Threading: any thread.
  */
 public final class Senders implements Moments.Listener, AutoCloseable {
 
-    private static final int MOST_CONNECTIONS = 10_000;
-
-    private record Sender(EdgeRequest request, boolean isInstance, boolean isEarly) {}
+    /** Each send comes twice: as a request, and as an answer. */
+    private static final int MOST_SENDS = 2 * MomentCounter.MOST_STEPS;
 
     private final Moments moments;
-    private final Map<String, Sender> byPeer = new HashMap<>();
-    private boolean hasDelivered;
-
+    private final MomentCounts withoutFaults;
+    private final SendLog log = new SendLog();
+    private final List<Send> sends = new ArrayList<>();
+    private final Set<String> receivers = new HashSet<>();
     private Runnable removal = () -> {};
 
-    private Senders(Moments moments) {
+    private Senders(Moments moments, MomentCounts withoutFaults) {
         this.moments = moments;
+        this.withoutFaults = withoutFaults;
     }
 
-    /** Begins to listen. Arm the faults afterwards. */
-    public static Senders begin(Moments moments) {
-        Senders senders = new Senders(moments);
+    /**
+     * Begins to listen, on the thread of the test. Arm the faults afterwards.
+     *
+     * @param withoutFaults says what the application receives, because a fault can lose the only message of a topic
+     */
+    public static Senders begin(Moments moments, MomentCounts withoutFaults) {
+        Senders senders = new Senders(moments, withoutFaults);
         senders.removal = moments.listen(senders);
         return senders;
     }
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
-        hasDelivered |= occurrence.role() == RequestRole.DELIVERS;
-        if (occurrence.role() == RequestRole.SENDS && byPeer.size() < MOST_CONNECTIONS) {
-            byPeer.computeIfAbsent(
-                    occurrence.request().peer(),
-                    peer -> new Sender(
-                            occurrence.request(), occurrence.instance().isPresent(), !hasDelivered));
+        if (sends.size() < MOST_SENDS) {
+            log.add(occurrence).ifPresent(sends::add);
+        }
+        if (occurrence.isReceipt() && receivers.size() < MOST_SENDS) {
+            receivers.add(occurrence.request().peer());
         }
         return Optional.empty();
     }
 
     /** {@return whether these faults may have lost or doubled a message or a write of the test itself} Threading: any thread but an event loop. */
     public boolean mayHaveHitTheTest(List<Hit> hits) {
-        return hits.stream().anyMatch(Hit::isOfTheTest) || hasTestLostMessage();
+        return hits.stream().anyMatch(hit -> hit.isOfTheTest() || hasHitInput(hit)) || hasTestLostMessage();
     }
 
     @Override
@@ -60,16 +67,46 @@ public final class Senders implements Moments.Listener, AutoCloseable {
         removal.run();
     }
 
+    private synchronized boolean hasHitInput(Hit hit) {
+        Occurrence target = hit.occurrence();
+        return hit.faultType().traits().contains(FaultType.Trait.SPARES_INPUT)
+                && (target.role() == RequestRole.CONFIRMS
+                        ? endsTransactionOfTest(target)
+                        : sends.stream().anyMatch(send -> isSame(send.occurrence(), target) && isInput(send)));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Two sends of one client can be equal, and have different senders.
+    private static boolean isSame(Occurrence one, Occurrence other) {
+        return one == other;
+    }
+
+    /** A client that also receives can confirm its work instead, so only a client that has sent nothing but input counts. */
+    private boolean endsTransactionOfTest(Occurrence commit) {
+        List<Send> ofClient = sends.stream()
+                .filter(send -> SendLog.haveSameClient(send.occurrence(), commit))
+                .toList();
+        return !receivers.contains(commit.request().peer()) && !ofClient.isEmpty() && ofClient.stream().allMatch(this::isInput);
+    }
+
+    private boolean isInput(Send send) {
+        return send.isOfTest() && MomentCounts.isFor(withoutFaults.targets(), send.occurrence());
+    }
+
     private boolean hasTestLostMessage() {
-        Collection<EdgeRequest> excused = ofApplication();
+        Set<EdgeRequest> excused = ofApplication();
         return moments.members().stream().anyMatch(member -> member.adapter().hasLostUnsafeMessage(excused));
     }
 
-    private synchronized List<EdgeRequest> ofApplication() {
+    /** {@return the requests of the connections on which only the application has sent} */
+    private synchronized Set<EdgeRequest> ofApplication() {
         boolean hasInstances = !moments.applications().isEmpty();
-        return byPeer.values().stream()
-                .filter(sender -> hasInstances ? sender.isInstance() : !(hasDelivered && sender.isEarly()))
-                .map(Sender::request)
-                .toList();
+        Set<String> ofTest = sends.stream()
+                .filter(send -> hasInstances ? send.occurrence().instance().isEmpty() : isInput(send))
+                .map(send -> send.occurrence().request().peer())
+                .collect(Collectors.toSet());
+        return sends.stream()
+                .map(send -> send.occurrence().request())
+                .filter(request -> !ofTest.contains(request.peer()))
+                .collect(Collectors.toSet());
     }
 }

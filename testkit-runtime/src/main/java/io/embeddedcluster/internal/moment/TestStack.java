@@ -61,6 +61,18 @@ public final class TestStack {
         return ownFrames(test.getStackTrace()).stream().skip(1).limit(1).anyMatch(frame -> isIn(packages, frame));
     }
 
+    /** As {@link #callsFromItsClass}, but only in the test's thread. */
+    boolean callsOnItsThread(List<String> packages) {
+        List<StackTraceElement> frames = ownFrames(test.getStackTrace());
+        return !frames.isEmpty() && calls(frames.get(0).getClassName(), packages, frames);
+    }
+
+    private static boolean calls(String caller, List<String> packages, List<StackTraceElement> oldestFirst) {
+        return IntStream.range(1, oldestFirst.size())
+                .anyMatch(index -> isIn(packages, oldestFirst.get(index))
+                        && oldestFirst.get(index - 1).getClassName().equals(caller));
+    }
+
     /** {@return whether a method of the test's class calls a method whose full name begins with one of these texts, in the test's thread or in a wait of Awaitility} */
     boolean callsFromItsClass(List<String> packages) {
         return testMethod(test.getStackTrace()).stream()
@@ -68,8 +80,6 @@ public final class TestStack {
                         .filter(thread -> thread.getKey().equals(test)
                                 || thread.getKey().getName().startsWith("awaitility"))
                         .map(thread -> oldestFirst(List.of(thread.getValue())))
-                        .anyMatch(frames -> IntStream.range(1, frames.size())
-                                .anyMatch(index -> isIn(packages, frames.get(index))
-                                        && frames.get(index - 1).getClassName().equals(method.getClassName()))));
+                        .anyMatch(frames -> calls(method.getClassName(), packages, frames)));
     }
 }

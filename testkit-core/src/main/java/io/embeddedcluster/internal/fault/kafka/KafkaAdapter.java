@@ -109,6 +109,11 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
+    public List<String> sendingMethods() {
+        return List.of("org.apache.kafka.clients.producer.");
+    }
+
+    @Override
     public List<FaultType> faultTypes() {
         List<FaultType> faultTypes = new ArrayList<>();
         if (!nodes.brokers().isEmpty()) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The moments of the clients of RabbitMQ, and what the nodes know about these clients. */
 final class RabbitAdapter extends SystemAdapter {
@@ -97,6 +98,12 @@ final class RabbitAdapter extends SystemAdapter {
     @Override
     public List<String> libraryPackages() {
         return List.of("com.rabbitmq.client.", "org.springframework.amqp.");
+    }
+
+    @Override
+    public List<String> sendingMethods() {
+        return Stream.of("ChannelN", "AMQConnection", "recovery.AutorecoveringChannel", "recovery.AutorecoveringConnection")
+ .flatMap(type -> Stream.of("basicPublish", "waitForConfirms", "txCommit", "close").map(method -> "com.rabbitmq.client.impl." + type + "." + method)).toList();
     }
 
     @Override

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The moments of the clients of Redis, and the faults at these moments. */
 final class RedisAdapter extends SystemAdapter {
@@ -152,6 +153,11 @@ final class RedisAdapter extends SystemAdapter {
     @Override
     public List<String> clientPackages() {
         return List.of("redis.clients.", "io.lettuce.", "org.redisson.", "org.springframework.data.redis.");
+    }
+
+    @Override
+    public List<String> sendingMethods() {
+        return Stream.of("Jedis", "UnifiedJedis").flatMap(type -> SENDING.stream().map(command -> "redis.clients.jedis." + type + "." + command.toLowerCase(Locale.ROOT))).toList();
     }
 
     @Override

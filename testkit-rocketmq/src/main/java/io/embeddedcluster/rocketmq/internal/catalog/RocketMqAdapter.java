@@ -67,6 +67,11 @@ final class RocketMqAdapter extends SystemAdapter {
     }
 
     @Override
+    public List<String> sendingMethods() {
+        return List.of("org.apache.rocketmq.client.producer.");
+    }
+
+    @Override
     public List<FaultType> faultTypes() {
         return new BrokerFaultTypes(engine, faults, faults.brokers()).all();
     }

@@ -1,0 +1,117 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.KnownSenders;
+import io.embeddedcluster.internal.fault.KnownSenders.Sender;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides for each send of one run whether the test has made it. An instance is the application, and {@link KnownSenders} knows injected clients
+ * and the templates of Spring. For any other client, this class guesses. The client is the test's if it sends before any client has received a
+ * message, or if the test's class is usually in a call that sends while the requests of this client arrive.
+ *
+ * <p>Threading: one thread at a time.
+ */
+final class SendLog {
+
+    /** Each look stops the thread of the test for a moment. */
+    private static final int MOST_LOOKS_PER_CLIENT = 10;
+
+    private static final int MOST_LOOKS = 1_000;
+
+    private record ClientName(ClusterParts member, String name) {
+        static ClientName of(Occurrence occurrence) {
+            EdgeRequest request = occurrence.request();
+            return new ClientName(
+                    occurrence.member(), request.clientId().isEmpty() ? request.peer() : request.clientId());
+        }
+    }
+
+    /** The evidence about the sends of one client whose sender is not known. */
+    private static final class Client {
+        private boolean isEarly;
+        private int lookCount;
+        private int callCount;
+
+        boolean seemsToBeTest() {
+            return isEarly || (callCount > 0 && 2 * callCount >= lookCount);
+        }
+    }
+
+    /** One request that sends messages. Later sends of its client can change the guess, so ask at the end of the run. */
+    static final class Send {
+        private final Occurrence occurrence;
+        private final Optional<Sender> known;
+        private final Client client;
+
+        private Send(Occurrence occurrence, Optional<Sender> known, Client client) {
+            this.occurrence = occurrence;
+            this.known = known;
+            this.client = client;
+        }
+
+        Occurrence occurrence() {
+            return occurrence;
+        }
+
+        /** A note of the application can match the request of another client by chance, so it does not overrule a guess. */
+        boolean isOfTest() {
+            return occurrence.instance().isEmpty()
+                    && (known.equals(Optional.of(Sender.TEST)) || client.seemsToBeTest());
+        }
+    }
+
+    private final TestStack test = new TestStack();
+    private final Map<ClientName, Client> clients = new HashMap<>();
+    private boolean hasReceipt;
+    private boolean isSenderOfTestKnown;
+    private int lookCount;
+
+    /** {@return the send; empty if the occurrence sends no message} */
+    Optional<Send> add(Occurrence occurrence) {
+        hasReceipt |= occurrence.isReceipt();
+        if (occurrence.role() != RequestRole.SENDS) {
+            return Optional.empty();
+        }
+        boolean isRequest = occurrence.side() == FaultType.Side.BEFORE;
+        Optional<Sender> known = knownSender(occurrence, isRequest);
+        isSenderOfTestKnown |= known.equals(Optional.of(Sender.TEST));
+        Client client = clients.computeIfAbsent(ClientName.of(occurrence), first -> new Client());
+        if (known.isEmpty() && isRequest) {
+            observe(client, occurrence.member().adapter().sendingMethods());
+        }
+        return Optional.of(new Send(occurrence, known, client));
+    }
+
+    private static Optional<Sender> knownSender(Occurrence occurrence, boolean isRequest) {
+        if (occurrence.instance().isPresent()) {
+            return Optional.of(Sender.APPLICATION);
+        }
+        KnownSenders senders = occurrence.member().senders();
+        return isRequest ? senders.ofRequest(occurrence.request()) : senders.ofAnswered(occurrence.request());
+    }
+
+    /** If the test has a known client, a call of the test says nothing about another client. */
+    private void observe(Client client, List<String> sendingMethods) {
+        client.isEarly |= !hasReceipt;
+        if (!client.isEarly
+                && !isSenderOfTestKnown
+                && client.lookCount < MOST_LOOKS_PER_CLIENT
+                && lookCount < MOST_LOOKS) {
+            lookCount++;
+            client.lookCount++;
+            client.callCount += test.callsOnItsThread(sendingMethods) ? 1 : 0;
+        }
+    }
+
+    /** {@return whether two requests come from the same client} */
+    static boolean haveSameClient(Occurrence one, Occurrence other) {
+        return ClientName.of(one).equals(ClientName.of(other));
+    }
+}

@@ -1,0 +1,181 @@
+package io.embeddedcluster.spring;
+
+import io.embeddedcluster.internal.fault.KnownSenders;
+import io.embeddedcluster.internal.fault.KnownSenders.Sender;
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.util.AopTestUtils;
+import org.springframework.test.util.ReflectionTestUtils;
+
+/**
+ * Lets the template beans of an application note whether the test or the application sends each message. The test sends a message if its class has
+ * called the template, and no bean of the application is between them. This class links to none of the templates, and changes no message.
+ *
+ * <p>Threading: the hooks run on any thread.
+ */
+final class TemplateSenders {
+
+    private static final String JMS_TEMPLATE = "org.springframework.jms.core.JmsTemplate";
+    private static final List<String> LIBRARIES = List.of("java.", "jdk.", "org.springframework.");
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    private interface Observer {
+        void hasReturned(String method, Object[] arguments, @Nullable Object result);
+    }
+
+    private final ApplicationContext context;
+    private final KnownSenders senders;
+    private final Predicate<String> isClassOfTest;
+    private final Map<Class<?>, Boolean> areBeans = new ConcurrentHashMap<>();
+
+    TemplateSenders(ApplicationContext context, KnownSenders senders, Predicate<String> isClassOfTest) {
+        this.context = context;
+        this.senders = senders;
+        this.isClassOfTest = isClassOfTest;
+    }
+
+    /** A template has only one interceptor and one listener, and no getters for them. */
+    void watchKafka() {
+        Map<Object, Runnable> acknowledgements = Collections.synchronizedMap(new IdentityHashMap<>());
+        Observer sending = (method, arguments, record) -> {
+            if (method.equals("onSend") && record != null) {
+                String topic = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(record, "topic"));
+                acknowledgements.merge(record, senders.noteRecord(sender(), topic), TemplateSenders::both);
+            }
+        };
+        Observer ending = (method, arguments, result) ->
+                Optional.ofNullable(acknowledgements.remove(arguments[0])).ifPresent(Runnable::run);
+        templates("org.springframework.kafka.core.KafkaTemplate").forEach(template -> {
+            wrap(template, "producerInterceptor", "org.apache.kafka.clients.producer.ProducerInterceptor", sending);
+            wrap(template, "producerListener", "org.springframework.kafka.support.ProducerListener", ending);
+        });
+    }
+
+    /** An application can send the same object twice. */
+    private static Runnable both(Runnable first, Runnable second) {
+        return () -> {
+            first.run();
+            second.run();
+        };
+    }
+
+    void watchRabbit() {
+        templates("org.springframework.amqp.rabbit.core.RabbitTemplate").forEach(template -> {
+            Object hook = hook("org.springframework.amqp.core.MessagePostProcessor", null, (method, arguments, result) -> notePublish(arguments));
+            Object hooks = Array.newInstance(hook.getClass().getInterfaces()[0], 1);
+            Array.set(hooks, 0, hook);
+            ReflectionTestUtils.invokeMethod(template, "addBeforePublishPostProcessors", new Object[] {hooks});
+        });
+    }
+
+    /** @param arguments the message, its correlation, the exchange and the routing key */
+    private void notePublish(Object[] arguments) {
+        if (arguments.length == 4) {
+            String exchange = Objects.toString(arguments[2], "");
+            List<String> key = List.of(Objects.toString(arguments[3], ""));
+            senders.noteMessage(
+                    sender(),
+                    request -> String.join("", request.named("exchange")).equals(exchange)
+                            && request.named("routing-key").equals(key));
+        }
+    }
+
+    /** A {@code JmsTemplate} has no interceptor, but it asks its resolver for the name of each destination. */
+    void watchJms() {
+        String resolver = "org.springframework.jms.support.destination.DestinationResolver";
+        templates(JMS_TEMPLATE).forEach(template -> wrap(template, "destinationResolver", resolver, (method, arguments, result) -> noteDestination(arguments)));
+    }
+
+    /** @param arguments the session, the name of the destination, and its kind */
+    private void noteDestination(Object[] arguments) {
+        boolean isSending = STACK.walk(frames -> frames.filter(frame -> frame.getClassName().equals(JMS_TEMPLATE))
+                .findFirst()
+                .filter(frame -> frame.getMethodName().contains("send"))
+                .isPresent());
+        if (isSending) {
+            Object name = arguments[1];
+            senders.noteMessage(
+                    sender(),
+                    request -> request.subjects().stream()
+                            .anyMatch(subject -> subject.name().equals(name)));
+        }
+    }
+
+    private Stream<Object> templates(String type) {
+        return ClusterBeans.firstType(type).stream()
+                .flatMap(known -> context.getBeansOfType(known, false, false).values().stream())
+                .<Object>map(AopTestUtils::getUltimateTargetObject)
+                .distinct();
+    }
+
+    /** Puts a hook in front of the value of a field. A version of Spring that lacks the field leaves the sender to a guess. */
+    private static void wrap(Object template, String field, String type, Observer observer) {
+        DirectFieldAccessor fields = new DirectFieldAccessor(template);
+        if (fields.isWritableProperty(field)) {
+            fields.setPropertyValue(field, hook(type, fields.getPropertyValue(field), observer));
+        }
+    }
+
+    /**
+     * Returns an implementation of an interface that shows each call to an observer.
+     *
+     * @param original gets each call first; without it, a call returns its first argument
+     */
+    private static Object hook(String type, @Nullable Object original, Observer observer) {
+        Class<?> known = ClusterBeans.firstType(type).orElseThrow();
+        Object identity = new Object();
+        return Proxy.newProxyInstance(known.getClassLoader(), new Class<?>[] {known}, (proxy, method, given) -> {
+            Object[] arguments = given == null ? new Object[0] : given;
+            if (method.getDeclaringClass() == Object.class) {
+                return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(identity);
+            }
+            Object first = arguments.length == 0 ? null : arguments[0];
+            Object result = original == null ? first : call(original, method, arguments);
+            observer.hasReturned(method.getName(), arguments, result);
+            return result;
+        });
+    }
+
+    private static @Nullable Object call(Object target, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+        }
+    }
+
+    /** {@return the side to which the present call belongs} A plain class between the test and the template can be a helper of the test. */
+    private Sender sender() {
+        List<Class<?>> callers = STACK.walk(
+                frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass).toList());
+        List<Class<?>> between = callers.stream()
+                .takeWhile(type -> !isClassOfTest.test(type.getName()))
+                .toList();
+        return between.size() < callers.size() && between.stream().noneMatch(this::isBeanOfApplication)
+                ? Sender.TEST
+                : Sender.APPLICATION;
+    }
+
+    /** The application can have a subclass of a template, and a spy is such a subclass too. */
+    private boolean isBeanOfApplication(Class<?> type) {
+        return areBeans.computeIfAbsent(
+                type,
+                first -> Stream.<Class<?>>iterate(type, each -> each != null && each != Object.class, Class::getSuperclass)
+                                .noneMatch(each -> LIBRARIES.stream().anyMatch(each.getName()::startsWith))
+                        && context.getBeanNamesForType(type, true, false).length > 0);
+    }
+}
