@@ -89,6 +89,24 @@ public final class ApplicationEngine extends LiveEngine {
         return callers.behind(node, peer).map(Incarnation::handle);
     }
 
+    /** {@return whether an instance has ever connected to a cluster or link through its own ports} Threading: any thread. */
+    public boolean hasReached(ClusterParts member) {
+        return member.cluster().nodes().stream().anyMatch(node -> callers.hasReached(node.name()));
+    }
+
+    /** {@return whether an instance has ever asked a cluster for messages through its own ports} Threading: any thread. */
+    public boolean hasConsumedFrom(ClusterParts member) {
+        return callers.hasConsumedFrom(member);
+    }
+
+    /** {@return the name of an instance that has a thread in a class of these packages at present} Threading: any thread. */
+    public Optional<String> instanceInside(List<String> packages) {
+        return instances.stream()
+                .filter(instance -> instance.hasStarted() && instance.incarnation().isInside(packages))
+                .map(InstanceControl::name)
+                .findFirst();
+    }
+
     InstanceFactory factory() {
         return factory;
     }

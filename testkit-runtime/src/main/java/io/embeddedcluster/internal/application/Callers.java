@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Knows which start of an instance is behind each connection, and what the servers keep for it. Threading: any thread. */
@@ -23,15 +25,26 @@ final class Callers implements AutoCloseable {
     private final Map<String, Incarnation> byConnection = new ConcurrentHashMap<>();
     private final Map<String, Presence> presences = new LinkedHashMap<>();
     private final Map<ClusterParts, Runnable> watched = new ConcurrentHashMap<>();
+    private final Set<String> reachedNodes = ConcurrentHashMap.newKeySet();
+    private final Set<ClusterParts> consumedFrom = ConcurrentHashMap.newKeySet();
 
     /** {@return a function that forgets the connection} */
     Runnable add(String node, String peer, Incarnation incarnation) {
+        reachedNodes.add(node);
         byConnection.put(node + " " + peer, incarnation);
         return () -> byConnection.remove(node + " " + peer, incarnation);
     }
 
     Optional<Incarnation> behind(String node, String peer) {
         return Optional.ofNullable(byConnection.get(node + " " + peer));
+    }
+
+    boolean hasReached(String node) {
+        return reachedNodes.contains(node);
+    }
+
+    boolean hasConsumedFrom(ClusterParts member) {
+        return consumedFrom.contains(member);
     }
 
     /** Reads the requests to a cluster from now on. */
@@ -43,14 +56,21 @@ final class Callers implements AutoCloseable {
                     first -> member.engine().edges().install("the sessions of instances", node -> new RequestRule() {
                         @Override
                         public RequestVerdict onRequest(EdgeRequest request) {
-                            behind(node, request.peer())
-                                    .ifPresent(incarnation -> adapter.presence(request)
-                                            .ifPresent(
-                                                    name -> note(name, new Presence(incarnation, adapter, request))));
+                            behind(node, request.peer()).ifPresent(incarnation -> note(member, new Presence(incarnation, adapter, request)));
                             return RequestVerdict.PASS;
                         }
                     }));
         }
+    }
+
+    /** A consumer without partitions fetches nothing, but it has joined its group. */
+    private void note(ClusterParts member, Presence presence) {
+        EdgeRequest request = presence.request();
+        if (presence.adapter().role(request.api()) == RequestRole.RECEIVES
+                || !request.named("group").isEmpty()) {
+            consumedFrom.add(member);
+        }
+        presence.adapter().presence(request).ifPresent(name -> note(name, presence));
     }
 
     /** Another instance can take a presence over, such as a transactional id. */

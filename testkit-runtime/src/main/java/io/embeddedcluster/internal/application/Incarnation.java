@@ -69,6 +69,12 @@ final class Incarnation {
         return properties;
     }
 
+    /** {@return whether a thread is in a class of these packages at present} */
+    boolean isInside(List<String> packages) {
+        return threads.ownFrames()
+                .anyMatch(frame -> packages.stream().anyMatch(frame.getClassName()::startsWith));
+    }
+
     Gate gate() {
         return gate;
     }

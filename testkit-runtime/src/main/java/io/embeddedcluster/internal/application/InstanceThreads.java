@@ -115,11 +115,19 @@ final class InstanceThreads extends ThreadGroup {
         return ownBeside(task).findAny().isPresent();
     }
 
-    /** Leaves out the shared threads that the instance happened to start. */
+    /** {@return the present frames of the instance's own threads} */
+    Stream<StackTraceElement> ownFrames() {
+        return own().flatMap(thread -> Stream.of(thread.getStackTrace()));
+    }
+
     private Stream<Thread> ownBeside(String task) {
+        return own().filter(thread -> !thread.getName().equals(nameOf(task)));
+    }
+
+    /** Leaves out the shared threads that the instance happened to start. */
+    private Stream<Thread> own() {
         return threads()
                 .filter(thread -> !(thread instanceof ForkJoinWorkerThread)
-                        && SHARED.stream().noneMatch(thread.getName()::startsWith)
-                        && !thread.getName().equals(nameOf(task)));
+                        && SHARED.stream().noneMatch(thread.getName()::startsWith));
     }
 }

@@ -92,6 +92,11 @@ public class SystemAdapter {
         return List.of();
     }
 
+    /** {@return the beginnings of the names of the classes that only a consumer runs, if it has connections of its own} Threading: any thread. */
+    public List<String> consumerPackages() {
+        return List.of();
+    }
+
     /** {@return whether a message to this subject can end up in the topic or queue with this name} Threading: any thread. */
     public boolean mayLeadTo(RequestSubject target, String queue) {
         return target.name().equals(queue);

@@ -35,6 +35,11 @@ public interface Engine extends AutoCloseable {
     /** {@return what this engine can do} */
     Set<Capability> capabilities();
 
+    /** {@return whether the nodes pass their connections on to this address, as a link does} */
+    default boolean forwardsTo(String address) {
+        return false;
+    }
+
     /**
      * Checks that this engine has a capability.
      *

@@ -58,6 +58,7 @@ public record Exploration(
             throw new PlanException("the test has " + stepCount + " requests and effects (expected: at most "
                     + MomentCounter.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
         }
+        Plan.requireOwnAddresses(baselines);
         List<MomentCounts.Moment> moments = baselines.moments();
         List<Case> all = Plan.of(moments, spec.except());
         List<Case> plan = ofShard(all).stream()

@@ -31,6 +31,20 @@ final class Plan {
 
     private Plan() {}
 
+    /**
+     * Refuses an instance that a kill or a pause would not cut off. Its clients would go on to take messages and to commit them, but its effects would stop.
+     *
+     * @throws PlanException if both runs without faults show such an instance
+     */
+    static void requireOwnAddresses(Baselines baselines) {
+        List<String> findings = baselines.second().counts().wrongAddresses();
+        if (!findings.isEmpty() && !baselines.first().counts().wrongAddresses().isEmpty()) {
+            throw new PlanException(String.join(", and ", findings)
+                    + ", so a kill or a pause of the instance cannot stop this client (expected: clients that the instance creates"
+                    + " with the addresses in instance.properties(), not with cluster.clientProperties() or other addresses of the cluster)");
+        }
+    }
+
     /** @throws PlanException if there is no case, or if a name in {@code except} leaves out nothing */
     static List<Case> of(List<Moment> moments, List<String> except) {
         List<Ranked> singles = moments.stream()

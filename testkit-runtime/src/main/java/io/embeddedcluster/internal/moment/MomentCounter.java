@@ -56,6 +56,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     private final Moments moments;
+    private final WrongAddresses wrongAddresses;
     private final Map<String, Tally> bySubject = new LinkedHashMap<>();
     private final Map<String, Tally> ofAnyClient = new LinkedHashMap<>();
     private final Map<String, Tally> wide = new LinkedHashMap<>();
@@ -78,6 +79,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private MomentCounter(Moments moments) {
         this.moments = moments;
+        this.wrongAddresses = new WrongAddresses(moments);
     }
 
     /** Begins to count. */
@@ -93,6 +95,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         if (stepCount > MOST_STEPS) {
             return Optional.empty();
         }
+        wrongAddresses.add(occurrence);
         Optional<Send> send = sendLog.add(occurrence);
         countEachSubject(bySubject, occurrence::name, occurrence, send);
         countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence, send);
@@ -247,7 +250,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 stepCount,
                 List.copyOf(received),
                 List.copyOf(lists),
-                targets);
+                targets,
+                wrongAddresses.findings());
     }
 
     private MomentCounts.Count count(MomentCounts.Moment moment, Occurrence first, boolean isOfApplication) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param sources the topics and queues from which a client has received messages
  * @param lists the lists that have got an effect
  * @param targets the general names of the topics, queues and exchanges through which messages have reached the application
+ * @param wrongAddresses one sentence for each instance that reaches a cluster without its own ports
  */
 public record MomentCounts(
         Map<String, Count> bySubject,
@@ -29,7 +30,8 @@ public record MomentCounts(
         long stepCount,
         List<String> sources,
         List<String> lists,
-        Set<String> targets)
+        Set<String> targets,
+        List<String> wrongAddresses)
         implements Serializable {
 
     /** If one kind of request of one client has more subjects, all of them are one moment. */

@@ -21,6 +21,7 @@ import java.util.Set;
 final class LinkEngine extends LiveEngine {
 
     private final NodeControl node;
+    private final int servicePort;
 
     LinkEngine(String name, InetSocketAddress service, long seed) {
         this(new LiveNodes(seed), name, service);
@@ -28,6 +29,7 @@ final class LinkEngine extends LiveEngine {
 
     private LinkEngine(LiveNodes live, String name, InetSocketAddress service) {
         super(live);
+        servicePort = service.getPort();
         NodeSlot<Forwarder> slot = live.add(
                 new NodeName(name),
                 0,
@@ -51,6 +53,11 @@ final class LinkEngine extends LiveEngine {
     @Override
     public List<NodeControl> nodes() {
         return List.of(node);
+    }
+
+    @Override
+    public boolean forwardsTo(String address) {
+        return address.endsWith(":" + servicePort);
     }
 
     @Override

@@ -109,6 +109,11 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
+    public List<String> consumerPackages() {
+        return List.of("org.apache.kafka.clients.consumer.");
+    }
+
+    @Override
     public List<String> sendingMethods() {
         return List.of("org.apache.kafka.clients.producer.");
     }

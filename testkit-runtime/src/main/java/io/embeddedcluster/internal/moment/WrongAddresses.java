@@ -1,0 +1,85 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the instances whose clients use the addresses of a cluster instead of their own ports. Three facts together show this. A request comes from
+ * outside of all instances. A thread of an instance is in the client library of this system at that time. And no instance of its application ever
+ * uses its own ports for this cluster.
+ *
+ * <p>Threading: one thread at a time.
+ */
+final class WrongAddresses {
+
+    /** Each look stops the threads of an instance for a moment. */
+    private static final int MOST_LOOKS_PER_CONNECTION = 5;
+
+    private static final int MOST_CONNECTIONS = 100;
+
+    /** @param isConsumer whether the thread runs a consumer; the producer of the same instance can have the right addresses */
+    private record Suspect(ApplicationEngine application, String instance, ClusterParts member, boolean isConsumer) {}
+
+    private final Moments moments;
+    private final Map<String, Integer> lookCounts = new HashMap<>();
+    private final Set<Suspect> suspects = new LinkedHashSet<>();
+
+    WrongAddresses(Moments moments) {
+        this.moments = moments;
+    }
+
+    void add(Occurrence occurrence) {
+        if (occurrence.isEffect()
+                || occurrence.instance().isPresent()
+                || moments.applications().isEmpty()
+                || lookCounts.size() > MOST_CONNECTIONS
+                || lookCounts.merge(occurrence.request().peer(), 1, Integer::sum) > MOST_LOOKS_PER_CONNECTION) {
+            return;
+        }
+        ClusterParts member = occurrence.member();
+        SystemAdapter adapter = member.adapter();
+        for (ApplicationEngine application : moments.applications()) {
+            if (adapter.hasServers() && !application.hasReached(member)) {
+                look(application, member, adapter.libraryPackages(), false);
+            }
+            if (occurrence.isReceipt() && !application.hasConsumedFrom(member)) {
+                look(application, member, adapter.consumerPackages(), true);
+            }
+        }
+    }
+
+    private void look(ApplicationEngine application, ClusterParts member, List<String> packages, boolean isConsumer) {
+        if (!packages.isEmpty()) {
+            application
+                    .instanceInside(packages)
+                    .ifPresent(instance -> suspects.add(new Suspect(application, instance, member, isConsumer)));
+        }
+    }
+
+    /** {@return one sentence for each such instance and cluster} An instance can connect late, so ask at the end of the run. */
+    List<String> findings() {
+        return suspects.stream()
+                .filter(suspect -> suspect.isConsumer()
+                        ? !suspect.application().hasConsumedFrom(suspect.member())
+                        : !suspect.application().hasReached(suspect.member()))
+                .filter(suspect -> !hasUsedLink(suspect))
+                .map(suspect -> "a client of " + suspect.instance() + " connects directly to the cluster of "
+                        + suspect.member().cluster().nodes().get(0).name())
+                .distinct()
+                .toList();
+    }
+
+    /** The requests that pass through a link reach the cluster from outside of the instance. */
+    private boolean hasUsedLink(Suspect suspect) {
+        return moments.members().stream()
+                .filter(suspect.application()::hasReached)
+                .anyMatch(link -> suspect.member().cluster().nodes().stream()
+                        .anyMatch(node -> link.engine().forwardsTo(node.address())));
+    }
+}
