@@ -39,7 +39,7 @@ class ScheduledRandomnessTest {
 
     private static List<Integer> lostAnswers(RedisCluster redis, Choices choices) {
         Choices.Choice choice = choices.next().orElseThrow();
-        Runnable end = Objects.requireNonNull(Injection.begin(FaultKind.LOSE_ANSWERS, choice, choice.node()));
+        Runnable end = Objects.requireNonNull(FaultKindActions.begin(FaultKind.LOSE_ANSWERS, choice, choice.node()));
         List<Integer> lost = new ArrayList<>();
         for (int number = 0; number < REQUESTS; number++) {
             try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {

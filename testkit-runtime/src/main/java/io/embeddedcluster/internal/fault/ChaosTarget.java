@@ -66,7 +66,7 @@ public class ChaosTarget {
 
     /** {@return the capabilities that the engine needs to inject this kind of fault, and to end it} */
     protected List<Capability> needs(FaultKind kind) {
-        return Injection.needs(kind);
+        return FaultKindActions.needs(kind);
     }
 
     final boolean supports(FaultKind kind) {
@@ -74,17 +74,17 @@ public class ChaosTarget {
     }
 
     /** {@return the faults for applications that only this system has, and for which this cluster has the nodes} The result never changes. */
-    protected Map<ApplicationFault, Disruption> ownDisruptions() {
+    protected Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
         return Map.of();
     }
 
     /** {@return the faults that a kind stands for in this cluster, in a fixed order; the engine may lack their capabilities} */
-    final List<Map.Entry<ApplicationFault, Disruption>> disruptions(ApplicationFault kind) {
-        Map<ApplicationFault, Disruption> all = new TreeMap<>(ownDisruptions());
+    final List<Map.Entry<ApplicationFault, ScheduledFault>> scheduledFaults(ApplicationFault kind) {
+        Map<ApplicationFault, ScheduledFault> all = new TreeMap<>(ownScheduledFaults());
         if (engine.suits(FaultKind.REFUSE)) {
             all.put(
                     ApplicationFault.OUTAGE,
-                    new Disruption(
+                    new ScheduledFault(
                             "a node", List.of(NodeCapability.LINK_FAULTS), random -> Optional.of(beginOutage())));
         }
         return all.entrySet().stream()
@@ -92,16 +92,16 @@ public class ChaosTarget {
                 .toList();
     }
 
-    private Disruption.Begun beginOutage() {
-        return new Disruption.Begun(
+    private ScheduledFault.Begun beginOutage() {
+        return new ScheduledFault.Begun(
                 nodes.get().stream().map(ClusterNode::name).collect(Collectors.joining(", ")),
                 () -> false,
                 faults.outage()::close);
     }
 
-    /** {@return the {@link #disruptions} that the engine can inject} */
-    final List<Map.Entry<ApplicationFault, Disruption>> supported(ApplicationFault kind) {
-        return disruptions(kind).stream()
+    /** {@return the {@link #scheduledFaults} that the engine can inject} */
+    final List<Map.Entry<ApplicationFault, ScheduledFault>> supported(ApplicationFault kind) {
+        return scheduledFaults(kind).stream()
                 .filter(each ->
                         engine.capabilities().containsAll(each.getValue().needs()))
                 .toList();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects one fault after another. It ends each fault, and waits until all clusters have recovered, before it injects the next one. {@link
- * Choices} chooses a fault, its {@link ChaosTarget} aims it, and {@link Injection} injects it. A {@link Disruption} aims and injects
+ * Choices} chooses a fault, its {@link ChaosTarget} aims it, and {@link FaultKindActions} injects it. A {@link ScheduledFault} aims and injects
  * a fault for the application.
  *
  * <p>Threading: one thread at a time takes turns. Any thread can ask, and can call {@link #stopWaiting}.
@@ -117,9 +117,9 @@ final class Nemesis {
         node.ifPresent(present -> {
             if (isKept()) {
                 name(choice, kind + " of " + present.name());
-                undo = Injection.begin(kind, choice, present);
+                undo = FaultKindActions.begin(kind, choice, present);
             } else {
-                undo = Injection.leaveOut(kind);
+                undo = FaultKindActions.leaveOut(kind);
             }
             count.incrementAndGet();
         });
@@ -127,7 +127,7 @@ final class Nemesis {
     }
 
     /** Draws one random number whatever the application does, so that the later faults of the seed stay the same. */
-    void disrupt(ApplicationFault kind, Choices.Choice choice) {
+    void injectForApplication(ApplicationFault kind, Choices.Choice choice) {
         long seed = choice.random().nextLong();
         if (!isKept()) {
             undo = () -> {};
@@ -152,8 +152,8 @@ final class Nemesis {
     }
 
     /** Injects the fault as soon as it has a subject. Returns empty if the schedule ends first. */
-    private Optional<Disruption.Begun> awaitSubject(ApplicationFault kind, Choices.Choice choice, long seed) {
-        Optional<Disruption.Begun> begun = Polling.ask(
+    private Optional<ScheduledFault.Begun> awaitSubject(ApplicationFault kind, Choices.Choice choice, long seed) {
+        Optional<ScheduledFault.Begun> begun = Polling.ask(
                 kind + " has a subject",
                 patience,
                 () -> isOver(choice)
@@ -168,12 +168,12 @@ final class Nemesis {
         return begun;
     }
 
-    private Optional<Disruption.Begun> attempt(ApplicationFault kind, Choices.Choice choice, RandomGenerator random) {
-        List<Map.Entry<ApplicationFault, Disruption>> untried =
+    private Optional<ScheduledFault.Begun> attempt(ApplicationFault kind, Choices.Choice choice, RandomGenerator random) {
+        List<Map.Entry<ApplicationFault, ScheduledFault>> untried =
                 new ArrayList<>(choice.target().supported(kind));
         while (!untried.isEmpty()) {
-            Map.Entry<ApplicationFault, Disruption> drawn = untried.remove(random.nextInt(untried.size()));
-            Optional<Disruption.Begun> begun = drawn.getValue().attempt().apply(random);
+            Map.Entry<ApplicationFault, ScheduledFault> drawn = untried.remove(random.nextInt(untried.size()));
+            Optional<ScheduledFault.Begun> begun = drawn.getValue().attempt().apply(random);
             if (begun.isPresent()) {
                 name(choice, drawn.getKey() + " of " + begun.get().subject());
                 return begun;

@@ -63,7 +63,7 @@ sealed interface ScheduledKind {
 
         @Override
         public Optional<List<Capability>> needs(ChaosTarget target) {
-            return target.disruptions(kind).stream()
+            return target.scheduledFaults(kind).stream()
                     .findFirst()
                     .map(each -> each.getValue().needs());
         }
@@ -80,7 +80,7 @@ sealed interface ScheduledKind {
 
         @Override
         public boolean injectWith(Nemesis nemesis, Choices.Choice choice) {
-            nemesis.disrupt(kind, choice);
+            nemesis.injectForApplication(kind, choice);
             return true;
         }
 

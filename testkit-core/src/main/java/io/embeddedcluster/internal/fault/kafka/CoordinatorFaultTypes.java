@@ -2,20 +2,43 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
+import io.embeddedcluster.fault.ApplicationFault;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
+import io.embeddedcluster.internal.fault.ScheduledFault;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The faults for the members of groups, and for transactions. */
-record CoordinatorFaultTypes(KafkaEngine engine) {
+/** The faults of explorations and schedules for the members of groups, and for transactions. Both inject them as a test does. */
+record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
 
     private static final Predicate<String> COMMITS = FaultType.anyOf("OFFSET_COMMIT", "TXN_OFFSET_COMMIT");
     private static final Predicate<String> WORK = FaultType.anyOf("FETCH", FaultType.EFFECT);
+
+    private static final List<Capability> OF_GROUPS =
+            List.of(KafkaCapability.COORDINATOR_FAULTS, KafkaCapability.GROUPS);
+    private static final List<Capability> OF_TRANSACTIONS =
+            List.of(KafkaCapability.COORDINATOR_FAULTS, KafkaCapability.TRANSACTIONS);
+
+    private KafkaGroupFaults group(String id) {
+        return new KafkaGroupFaults(engine, active, id);
+    }
+
+    private KafkaTransactionFaults transaction(String id) {
+        return new KafkaTransactionFaults(engine, active, id);
+    }
 
     List<FaultType> all() {
         return Stream.concat(
@@ -50,7 +73,7 @@ record CoordinatorFaultTypes(KafkaEngine engine) {
                                 FaultType.anyOf("END_TXN", "TXN_OFFSET_COMMIT"))
                         .does(context -> context.request()
                                 .named(KafkaAdapter.TRANSACTION)
-                                .forEach(engine.coordinatorFaults()::timeOut))
+                                .forEach(id -> transaction(id).tryToTimeOut()))
                         .with(SPARES_INPUT));
     }
 
@@ -77,19 +100,87 @@ record CoordinatorFaultTypes(KafkaEngine engine) {
                         groups.contains(group.groupId()) && !group.members().isEmpty())) {
             context.hasNoTarget();
         }
-        groups.forEach(
-                group -> engine.coordinatorFaults().expel(group, member -> sender.isEmpty() || sender.equals(member)));
+        groups.stream().map(this::group).forEach(sender.isEmpty() ? KafkaGroupFaults::tryToExpelAll : group -> group.tryToExpel(sender));
     }
 
     private void visit(FaultContext context) {
-        List<Runnable> leavings = groups(context).stream()
-                .flatMap(group -> engine.coordinatorFaults().addMember(group).stream())
+        List<Fault> guests = groups(context).stream()
+                .flatMap(id -> group(id).tryToAddMember().stream())
                 .toList();
-        if (leavings.isEmpty()) {
+        if (guests.isEmpty()) {
             context.hasNoTarget();
         }
         context.release();
         context.awaitOthers();
-        leavings.forEach(Runnable::run);
+        guests.forEach(Fault::close);
+    }
+
+    Map<ApplicationFault, ScheduledFault> scheduled() {
+        String open = "an open transaction";
+        return Map.of(
+                ApplicationFault.EXPEL_MEMBER, new ScheduledFault("a group with a member", OF_GROUPS, this::expelOne),
+                ApplicationFault.ADD_MEMBER, new ScheduledFault("a group whose members are plain consumers", OF_GROUPS, this::addMember),
+                ApplicationFault.TIME_OUT_TRANSACTION, new ScheduledFault(open, OF_TRANSACTIONS, this::timeOut),
+                ApplicationFault.FENCE_PRODUCER, new ScheduledFault(open, OF_TRANSACTIONS, this::fence));
+    }
+
+    /** A member must have got its partitions again, or a series of faults would keep it from all work. */
+    private List<GroupState> stableGroups() {
+        return engine.groups().groups().stream()
+                .filter(group -> !group.members().isEmpty() && group.isStable())
+                .toList();
+    }
+
+    private Optional<Begun> expelOne(RandomGenerator random) {
+        return ScheduledFault.oneOf(stableGroups(), random)
+                .flatMap(group -> ScheduledFault.oneOf(group.members(), random)
+                        .filter(member ->
+                                group(group.groupId()).tryToExpel(member.memberId()))
+                        .map(member -> Begun.once("group " + group.groupId())));
+    }
+
+    /** Takes the first group that accepts the consumer, because a group of Kafka Streams accepts none. */
+    private Optional<Begun> addMember(RandomGenerator random) {
+        List<GroupState> untried = new ArrayList<>(stableGroups());
+        while (!untried.isEmpty()) {
+            GroupState group = untried.remove(random.nextInt(untried.size()));
+            Optional<Fault> member = group(group.groupId()).tryToAddMember();
+            if (member.isPresent()) {
+                return Optional.of(
+                        new Begun("group " + group.groupId(), () -> hasRebalanced(group), member.get()::close));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasRebalanced(GroupState before) {
+        return engine.groups()
+                .group(before.groupId())
+                .filter(now -> now.epoch() > before.epoch() && now.isStable())
+                .isPresent();
+    }
+
+    private Optional<Begun> timeOut(RandomGenerator random) {
+        return openTransaction(random)
+                .filter(id -> transaction(id).tryToTimeOut())
+                .map(id -> Begun.once("transactional id " + id));
+    }
+
+    /** An id without an open transaction can belong to a producer that has ended long ago. */
+    private Optional<Begun> fence(RandomGenerator random) {
+        return openTransaction(random)
+                .filter(id -> transaction(id).tryToFence())
+                .map(id -> Begun.once("transactional id " + id));
+    }
+
+    private Optional<String> openTransaction(RandomGenerator random) {
+        return ScheduledFault.oneOf(
+                engine.transactions().ids().stream()
+                        .filter(id -> engine.transactions()
+                                .transaction(id)
+                                .filter(present -> present.state().equals("Ongoing"))
+                                .isPresent())
+                        .toList(),
+                random);
     }
 }

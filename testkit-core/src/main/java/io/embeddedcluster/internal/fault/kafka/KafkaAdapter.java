@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -37,9 +36,9 @@ final class KafkaAdapter extends SystemAdapter {
 
     private final KafkaNodes nodes;
     private final KafkaEngine engine;
-    private final Faults faults;
+    private final KafkaFaults faults;
 
-    KafkaAdapter(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
+    KafkaAdapter(KafkaNodes nodes, KafkaEngine engine, KafkaFaults faults) {
         super("bootstrap.servers", nodes::brokers);
         this.nodes = nodes;
         this.engine = engine;
@@ -125,7 +124,7 @@ final class KafkaAdapter extends SystemAdapter {
             faultTypes.addAll(new ProduceFaultTypes(nodes, engine, faults).all());
         }
         if (!nodes.brokers().isEmpty() && can(KafkaCapability.COORDINATOR_FAULTS)) {
-            faultTypes.addAll(new CoordinatorFaultTypes(engine).all());
+            faultTypes.addAll(faults.ofCoordinators().all());
         }
         if (can(KafkaCapability.SESSION_FAULTS)) {
             faultTypes.addAll(

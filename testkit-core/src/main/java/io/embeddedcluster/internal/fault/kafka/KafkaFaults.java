@@ -103,6 +103,10 @@ public class KafkaFaults extends FaultInjector implements Faults {
         return new EventReaction(engine, active.beginChain("the event " + event, "then(action)"), event, entry -> new KafkaFaultsAtEvent(nodes, engine, active, entry));
     }
 
+    CoordinatorFaultTypes ofCoordinators() {
+        return new CoordinatorFaultTypes(engine, active);
+    }
+
     @Override
     protected SystemAdapter adapter() {
         return new KafkaAdapter(nodes, engine, this);

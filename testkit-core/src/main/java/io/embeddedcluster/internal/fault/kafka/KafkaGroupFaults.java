@@ -36,11 +36,19 @@ record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId)
 
     @Override
     public void expelAll() {
-        if (!coordinator().expel(groupId, memberId -> true)) {
+        if (!tryToExpelAll()) {
             throw new IllegalStateException("group " + groupId
                     + " has no members (expected: a wait such as cluster.await().group(id).hasMembers(1))");
         }
-        engine.record("member-expel", "group=" + groupId);
+    }
+
+    /** {@return whether the group had members} */
+    boolean tryToExpelAll() {
+        boolean areExpelled = coordinator().expel(groupId, memberId -> true);
+        if (areExpelled) {
+            engine.record("member-expel", "group=" + groupId);
+        }
+        return areExpelled;
     }
 
     @Override

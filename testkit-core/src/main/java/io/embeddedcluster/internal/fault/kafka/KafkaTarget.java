@@ -5,8 +5,9 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
-import io.embeddedcluster.internal.fault.Disruption;
+import io.embeddedcluster.internal.fault.ScheduledFault;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,18 +19,23 @@ abstract class KafkaTarget extends ChaosTarget {
 
     final KafkaNodes nodes;
     final KafkaEngine kafka;
-    private final KafkaDisruptions disruptions;
+    private final CoordinatorFaultTypes ofCoordinators;
 
     KafkaTarget(KafkaNodes nodes, KafkaEngine engine, ActiveFaults active, KafkaFaults faults) {
         super(engine, active, faults, nodes::all);
         this.nodes = nodes;
         this.kafka = engine;
-        this.disruptions = new KafkaDisruptions(engine, active);
+        this.ofCoordinators = faults.ofCoordinators();
     }
 
     @Override
-    protected final Map<ApplicationFault, Disruption> ownDisruptions() {
-        return disruptions.all();
+    protected final Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
+        Map<ApplicationFault, ScheduledFault> all = new EnumMap<>(ApplicationFault.class);
+        all.put(ApplicationFault.EXPIRE_SESSION, SessionFaultTypes.scheduled(kafka));
+        if (!kafka.brokers().isEmpty()) {
+            all.putAll(ofCoordinators.scheduled());
+        }
+        return all;
     }
 
     @Override

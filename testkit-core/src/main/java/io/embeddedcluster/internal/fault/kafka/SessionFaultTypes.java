@@ -2,14 +2,22 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.SessionState;
+import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
+import io.embeddedcluster.internal.fault.ScheduledFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The faults for the sessions of ZooKeeper clients. */
+/** The faults of explorations and schedules for the sessions of ZooKeeper clients. */
 record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
 
     private static final Duration EXPIRY_LIMIT = Duration.ofSeconds(5);
@@ -47,6 +55,26 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                     }));
         }
         return all;
+    }
+
+    /** An engine can lack an ensemble, so only a fault that comes asks for it. */
+    static ScheduledFault scheduled(KafkaEngine engine) {
+        return new ScheduledFault(
+                "a ZooKeeper client with a session",
+                List.of(KafkaCapability.SESSION_FAULTS, KafkaCapability.SESSIONS),
+                random -> expireOne(engine.ensemble(), random));
+    }
+
+    private static Optional<Begun> expireOne(Ensemble ensemble, RandomGenerator random) {
+        List<Long> ofClients = ensemble.sessions().stream()
+                .map(SessionState::id)
+                .filter(id -> ensemble.client(id)
+                        .filter(client -> client.peer().startsWith(LinkName.CLIENT))
+                        .isPresent())
+                .toList();
+        return ScheduledFault.oneOf(ofClients, random)
+                .filter(id -> expire(ensemble, id))
+                .map(id -> Begun.once("session 0x" + Long.toHexString(id)));
     }
 
     /** Ends a session, and returns whether it is over. Another fault may just replace the leader, so this method waits for some seconds. */

@@ -2,8 +2,8 @@ package io.embeddedcluster.rabbitmq.internal.catalog;
 
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.internal.fault.ChaosTarget;
-import io.embeddedcluster.internal.fault.Disruption;
-import io.embeddedcluster.internal.fault.Disruption.Begun;
+import io.embeddedcluster.internal.fault.ScheduledFault;
+import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -21,24 +21,24 @@ final class RabbitTarget extends ChaosTarget {
     }
 
     @Override
-    protected Map<ApplicationFault, Disruption> ownDisruptions() {
-        Map<ApplicationFault, Disruption> all = new EnumMap<>(ApplicationFault.class);
+    protected Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
+        Map<ApplicationFault, ScheduledFault> all = new EnumMap<>(ApplicationFault.class);
         if (operator.seesInside()) {
-            all.put(ApplicationFault.BLOCK_PUBLISHERS, new Disruption("a running node", List.of(), this::block));
+            all.put(ApplicationFault.BLOCK_PUBLISHERS, new ScheduledFault("a running node", List.of(), this::block));
             all.put(
                     ApplicationFault.TIME_OUT_CONSUMER,
-                    new Disruption("a consumer with an unacknowledged message", List.of(), this::timeOut));
+                    new ScheduledFault("a consumer with an unacknowledged message", List.of(), this::timeOut));
             if (operator.nodes().get().size() > 1) {
                 all.put(
                         ApplicationFault.CANCEL_CONSUMER,
-                        new Disruption("a consumer of a classic queue that is not exclusive", List.of(), this::cancel));
+                        new ScheduledFault("a consumer of a classic queue that is not exclusive", List.of(), this::cancel));
             }
         }
         return all;
     }
 
     private Optional<Begun> block(RandomGenerator random) {
-        return Disruption.oneOf(
+        return ScheduledFault.oneOf(
                         operator.nodes().get().stream()
                                 .filter(node -> node.isRunning() && !node.isPaused())
                                 .toList(),
@@ -47,7 +47,7 @@ final class RabbitTarget extends ChaosTarget {
     }
 
     private Optional<Begun> timeOut(RandomGenerator random) {
-        return Disruption.oneOf(operator.workers(), random)
+        return ScheduledFault.oneOf(operator.workers(), random)
                 .filter(operator::timeOut)
                 .map(client -> Begun.once("queue " + client.queue()));
     }
@@ -58,7 +58,7 @@ final class RabbitTarget extends ChaosTarget {
                         && node.broker().links().to(queue).hasConsumers())
                 .map(queue ->
                         Map.entry(node.broker().node().self(), queue.name().name())));
-        return Disruption.oneOf(consumed, random)
+        return ScheduledFault.oneOf(consumed, random)
                 .filter(place -> operator.cancelConsumers(place.getKey(), place.getValue()))
                 .map(place -> Begun.once("queue " + place.getValue()));
     }

@@ -6,8 +6,8 @@ import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
-import io.embeddedcluster.internal.fault.Disruption;
-import io.embeddedcluster.internal.fault.Disruption.Begun;
+import io.embeddedcluster.internal.fault.ScheduledFault;
+import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.EnumMap;
@@ -38,17 +38,17 @@ final class RedisTarget extends ChaosTarget {
     }
 
     @Override
-    protected Map<ApplicationFault, Disruption> ownDisruptions() {
-        Map<ApplicationFault, Disruption> all = new EnumMap<>(ApplicationFault.class);
+    protected Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
+        Map<ApplicationFault, ScheduledFault> all = new EnumMap<>(ApplicationFault.class);
         if (operator.plan().masterCount() > 1) {
-            all.put(ApplicationFault.MOVE_SLOT, new Disruption("a slot with a key", List.of(), this::moveSlot));
+            all.put(ApplicationFault.MOVE_SLOT, new ScheduledFault("a slot with a key", List.of(), this::moveSlot));
         }
         if (operator.plan().hasReplicas()) {
             String subject = "a master with a replica";
-            all.put(ApplicationFault.FAIL_OVER, new Disruption(subject, List.of(), this::failOver));
+            all.put(ApplicationFault.FAIL_OVER, new ScheduledFault(subject, List.of(), this::failOver));
             all.put(
                     ApplicationFault.LAG_REPLICA,
-                    new Disruption(subject, List.of(NodeCapability.LINK_FAULTS), this::lagReplica));
+                    new ScheduledFault(subject, List.of(NodeCapability.LINK_FAULTS), this::lagReplica));
         }
         return all;
     }
@@ -57,10 +57,10 @@ final class RedisTarget extends ChaosTarget {
         List<Bytes> keys = operator.masters().stream()
                 .flatMap(master -> operator.someKeys(master).stream())
                 .toList();
-        return Disruption.oneOf(keys, random)
+        return ScheduledFault.oneOf(keys, random)
                 .map(HashSlot::of)
                 .filter(slot -> !SlotMove.isMoving(operator, slot))
-                .flatMap(slot -> Disruption.oneOf(SlotMove.targets(operator, slot), random)
+                .flatMap(slot -> ScheduledFault.oneOf(SlotMove.targets(operator, slot), random)
                         .map(target -> Begun.lasting(
                                 "slot " + slot + " to " + target.name(), servers.moveSlot(slot, target, List.of()))));
     }
@@ -71,7 +71,7 @@ final class RedisTarget extends ChaosTarget {
 
     private Optional<Begun> lagReplica(RandomGenerator random) {
         return masterWithReplica(random)
-                .flatMap(master -> Disruption.oneOf(operator.replicasOf(master), random))
+                .flatMap(master -> ScheduledFault.oneOf(operator.replicasOf(master), random))
                 .map(replica -> Begun.lasting(replica.name(), servers.lagReplica(replica, ServerFaults.LAG)));
     }
 
@@ -82,6 +82,6 @@ final class RedisTarget extends ChaosTarget {
         List<ClusterNode> withKeys = masters.stream()
                 .filter(master -> !operator.someKeys(master).isEmpty())
                 .toList();
-        return Disruption.oneOf(withKeys.isEmpty() ? masters : withKeys, random);
+        return ScheduledFault.oneOf(withKeys.isEmpty() ? masters : withKeys, random);
     }
 }

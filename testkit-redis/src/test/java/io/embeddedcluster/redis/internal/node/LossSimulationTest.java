@@ -126,15 +126,15 @@ class LossSimulationTest {
 
         private final long seed;
         private final SimulatedServers servers;
-        private final DisturbedServers disturbed;
+        private final FaultyServers disturbed;
         private final RandomGenerator random;
         private final Set<String> acknowledged = new TreeSet<>();
         private int writes;
 
         Run(long seed) {
             this.seed = seed;
-            this.servers = new SimulatedServers(seed, DisturbedServers.COUNT, parameters(seed));
-            this.disturbed = new DisturbedServers(servers);
+            this.servers = new SimulatedServers(seed, FaultyServers.COUNT, parameters(seed));
+            this.disturbed = new FaultyServers(servers);
             this.random = servers.world.randoms().stream("test");
         }
 
@@ -148,7 +148,7 @@ class LossSimulationTest {
             for (int i = 0; i < 40; i++) {
                 disturb();
                 for (int j = random.nextInt(20); j > 0; j--) {
-                    write(random.nextInt(5) == 0 ? 1 + random.nextInt(DisturbedServers.COUNT) : disturbed.master());
+                    write(random.nextInt(5) == 0 ? 1 + random.nextInt(FaultyServers.COUNT) : disturbed.master());
                     servers.world.runFor(Duration.ofNanos(random.nextLong(50_000_000)));
                 }
             }
@@ -179,7 +179,7 @@ class LossSimulationTest {
         }
 
         private void disturb() {
-            int id = 1 + random.nextInt(DisturbedServers.COUNT);
+            int id = 1 + random.nextInt(FaultyServers.COUNT);
             int kind = random.nextInt(8);
             switch (kind) {
                 case 5 -> {

@@ -26,7 +26,7 @@ class ReplicationSimulationTest {
 
         private final long seed;
         private final SimulatedServers servers;
-        private final DisturbedServers disturbed;
+        private final FaultyServers disturbed;
         private final RandomGenerator random;
         private int writes;
 
@@ -34,9 +34,9 @@ class ReplicationSimulationTest {
             this.seed = seed;
             this.servers = new SimulatedServers(
                     seed,
-                    DisturbedServers.COUNT,
+                    FaultyServers.COUNT,
                     Map.of("appendonly", "yes", "repl-timeout", "5", "repl-backlog-size", "2kb"));
-            this.disturbed = new DisturbedServers(servers);
+            this.disturbed = new FaultyServers(servers);
             this.random = servers.world.randoms().stream("test");
         }
 
@@ -50,7 +50,7 @@ class ReplicationSimulationTest {
             }
             disturbed.makePeace();
             int master = disturbed.master();
-            for (int id = 1; id <= DisturbedServers.COUNT; id++) {
+            for (int id = 1; id <= FaultyServers.COUNT; id++) {
                 assertThat(servers.data(id))
                         .as("data of server %s with seed %s", id, seed)
                         .isEqualTo(servers.data(master));
@@ -77,7 +77,7 @@ class ReplicationSimulationTest {
         }
 
         private void disturb() {
-            int id = 1 + random.nextInt(DisturbedServers.COUNT);
+            int id = 1 + random.nextInt(FaultyServers.COUNT);
             int kind = random.nextInt(8);
             switch (kind) {
                 case 5 -> disturbed.heal();

@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
-import io.embeddedcluster.internal.fault.Disruption;
+import io.embeddedcluster.internal.fault.ScheduledFault;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
@@ -85,7 +85,7 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
     /** The effect waits meanwhile, so its consumer cannot commit the message before it loses the queue. */
     private void rebalance(FaultContext context) {
         ConsumerGroups groups = new ConsumerGroups(engine);
-        List<Disruption.Begun> visits =
+        List<ScheduledFault.Begun> visits =
                 groups.members().keySet().stream().map(groups::addGuests).toList();
         context.await(
                 LIMIT, () -> visits.stream().allMatch(visit -> visit.mayEnd().getAsBoolean()));

@@ -6,7 +6,7 @@ import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
-import io.embeddedcluster.internal.fault.Disruption;
+import io.embeddedcluster.internal.fault.ScheduledFault;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import java.util.List;
@@ -63,28 +63,28 @@ public final class NodeFaults extends FaultInjector {
             }
 
             @Override
-            protected Map<ApplicationFault, Disruption> ownDisruptions() {
+            protected Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
                 return Map.of(
                         ApplicationFault.ADD_MEMBER,
-                                new Disruption(
+                                new ScheduledFault(
                                         "a consumer group",
                                         List.of(),
-                                        random -> Disruption.oneOf(
+                                        random -> ScheduledFault.oneOf(
                                                         List.copyOf(
                                                                 groups.members().keySet()),
                                                         random)
                                                 .map(groups::addGuests)),
                         ApplicationFault.EXPEL_MEMBER,
-                                new Disruption(
+                                new ScheduledFault(
                                         "a member of a consumer group", List.of(), random -> expelOne(groups, random)));
             }
         };
     }
 
-    private static Optional<Disruption.Begun> expelOne(ConsumerGroups groups, RandomGenerator random) {
-        Optional<String> member = Disruption.oneOf(
+    private static Optional<ScheduledFault.Begun> expelOne(ConsumerGroups groups, RandomGenerator random) {
+        Optional<String> member = ScheduledFault.oneOf(
                 groups.members().values().stream().flatMap(Set::stream).toList(), random);
         member.ifPresent(groups::expel);
-        return member.map(id -> Disruption.Begun.once("consumer " + id));
+        return member.map(id -> ScheduledFault.Begun.once("consumer " + id));
     }
 }

@@ -6,7 +6,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
-import io.embeddedcluster.internal.fault.Disruption;
+import io.embeddedcluster.internal.fault.ScheduledFault;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
 import io.embeddedcluster.zeromq.internal.wire.ConnectionView;
@@ -42,7 +42,7 @@ public final class SocketFaults extends FaultInjector {
     protected ChaosTarget newTarget() {
         return new ChaosTarget(engine, active, this, nodes) {
             @Override
-            protected Map<ApplicationFault, Disruption> ownDisruptions() {
+            protected Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
                 return Map.of(
                         ApplicationFault.SILENCE_CONNECTIONS,
                                 ofOpenConnections(
@@ -56,13 +56,13 @@ public final class SocketFaults extends FaultInjector {
         };
     }
 
-    private Disruption ofOpenConnections(BiFunction<ClusterNode, RandomGenerator, Fault> injection) {
-        return new Disruption(
+    private ScheduledFault ofOpenConnections(BiFunction<ClusterNode, RandomGenerator, Fault> injection) {
+        return new ScheduledFault(
                 "an open connection",
                 List.of(),
                 random -> nodes.get().stream()
                         .filter(link -> engine.connections().stream().anyMatch(ConnectionView::isOpen))
                         .findFirst()
-                        .map(link -> Disruption.Begun.lasting(link.name(), injection.apply(link, random))));
+                        .map(link -> ScheduledFault.Begun.lasting(link.name(), injection.apply(link, random))));
     }
 }

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a kind of fault into a fault at one node, and ends it later. */
-final class Injection {
+final class FaultKindActions {
 
-    private Injection() {}
+    private FaultKindActions() {}
 
     /** {@return the capabilities that any engine needs to inject this kind of fault, and to end it} */
     static List<Capability> needs(FaultKind kind) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Simulated servers that crash and are cut off from each other. One of them is the master of the others. */
-final class DisturbedServers {
+final class FaultyServers {
 
     static final int COUNT = 3;
 
@@ -16,7 +16,7 @@ final class DisturbedServers {
     private int master = 1;
 
     /** Starts the servers. */
-    DisturbedServers(SimulatedServers servers) {
+    FaultyServers(SimulatedServers servers) {
         this.servers = servers;
         startAll();
     }
