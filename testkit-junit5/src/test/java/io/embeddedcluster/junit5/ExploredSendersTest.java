@@ -34,12 +34,14 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 @SuppressWarnings("FutureReturnValueIgnored") // Only a sender that ignores its result can lose a record unnoticed.
 class ExploredSendersTest {
 
-    private static final String SPARED = "\n  left out, because the test itself seems to send this message.*refuse-records";
+    private static final String SPARED =
+            "\n  left out, because the test itself seems to send this message.*refuse-records";
 
     private static String summary(Class<?> testCase) {
         return EngineTestKit.engine("junit-jupiter")
                 .configurationParameter("embeddedcluster.explore.fail", "none")
-                .configurationParameter("embeddedcluster.explore.except", "lose-,close-,late-,outage,restart-,member,then")
+                .configurationParameter(
+                        "embeddedcluster.explore.except", "lose-,close-,late-,outage,restart-,member,then")
                 .selectors(selectClass(ExplorationFiles.forget(testCase)))
                 .execute()
                 .allEvents()
@@ -125,7 +127,9 @@ class ExploredSendersTest {
         }
 
         void await(String message) {
-            cluster.await().atMost(Duration.ofSeconds(15)).until(message + " has come", () -> received.contains(message));
+            cluster.await()
+                    .atMost(Duration.ofSeconds(15))
+                    .until(message + " has come", () -> received.contains(message));
         }
 
         void order(KafkaProducer<String, String> shop) {

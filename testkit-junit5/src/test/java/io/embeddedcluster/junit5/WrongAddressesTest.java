@@ -92,7 +92,8 @@ class WrongAddressesTest {
         return producer;
     }
 
-    private static void order(World world, KafkaProducer<String, String> shop, Effects<String> shipped) throws Exception {
+    private static void order(World world, KafkaProducer<String, String> shop, Effects<String> shipped)
+            throws Exception {
         shop.send(new ProducerRecord<>("orders", "a coat")).get();
         world.await().until("the coat is shipped", () -> shipped.count() > 0);
     }
@@ -127,11 +128,14 @@ class WrongAddressesTest {
     /** Only the test consumes. One instance has a producer, and another instance has only effects. */
     @EmbeddedCluster(topics = @Topic(name = "orders", partitions = 1))
     static class RightTestCase {
-        @ExploreTest(seconds = 1, except = {"kill", "pause", "restart"})
+        @ExploreTest(
+                seconds = 1,
+                except = {"kill", "pause", "restart"})
         void test(World world, Cluster cluster, KafkaProducer<String, String> shop) throws Exception {
             Effects<String> shipped = world.effects("shipped");
             world.application("mailer", 1, WrongAddressesTest::producer);
-            Instance shipper = world.application("shipper", 1, instance -> () -> {}).instance(1);
+            Instance shipper =
+                    world.application("shipper", 1, instance -> () -> {}).instance(1);
             AutoCloseable reader = consume(cluster.bootstrapServers(), shipped.by(shipper)::add);
             try (reader) {
                 order(world, shop, shipped);

@@ -117,8 +117,9 @@ abstract class SpringOwner implements ClusterOwner {
     @Override
     public final void noteSenders(ExtensionContext test, Predicate<String> isClassOfTest) {
         ApplicationContext context = SpringExtension.getApplicationContext(test);
-        KnownSenders senders =
-                ClusterParts.of(ClusterBeans.require(context, system()).cluster()).senders();
+        KnownSenders senders = ClusterParts.of(
+                        ClusterBeans.require(context, system()).cluster())
+                .senders();
         system().noteSenders(new TemplateSenders(context, senders, isClassOfTest));
     }
 

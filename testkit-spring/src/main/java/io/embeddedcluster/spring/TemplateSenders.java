@@ -75,7 +75,10 @@ final class TemplateSenders {
 
     void watchRabbit() {
         templates("org.springframework.amqp.rabbit.core.RabbitTemplate").forEach(template -> {
-            Object hook = hook("org.springframework.amqp.core.MessagePostProcessor", null, (method, arguments, result) -> notePublish(arguments));
+            Object hook = hook(
+                    "org.springframework.amqp.core.MessagePostProcessor",
+                    null,
+                    (method, arguments, result) -> notePublish(arguments));
             Object hooks = Array.newInstance(hook.getClass().getInterfaces()[0], 1);
             Array.set(hooks, 0, hook);
             ReflectionTestUtils.invokeMethod(template, "addBeforePublishPostProcessors", new Object[] {hooks});
@@ -97,15 +100,21 @@ final class TemplateSenders {
     /** A {@code JmsTemplate} has no interceptor, but it asks its resolver for the name of each destination. */
     void watchJms() {
         String resolver = "org.springframework.jms.support.destination.DestinationResolver";
-        templates(JMS_TEMPLATE).forEach(template -> wrap(template, "destinationResolver", resolver, (method, arguments, result) -> noteDestination(arguments)));
+        templates(JMS_TEMPLATE)
+                .forEach(template -> wrap(
+                        template,
+                        "destinationResolver",
+                        resolver,
+                        (method, arguments, result) -> noteDestination(arguments)));
     }
 
     /** @param arguments the session, the name of the destination, and its kind */
     private void noteDestination(Object[] arguments) {
-        boolean isSending = STACK.walk(frames -> frames.filter(frame -> frame.getClassName().equals(JMS_TEMPLATE))
-                .findFirst()
-                .filter(frame -> frame.getMethodName().contains("send"))
-                .isPresent());
+        boolean isSending =
+                STACK.walk(frames -> frames.filter(frame -> frame.getClassName().equals(JMS_TEMPLATE))
+                        .findFirst()
+                        .filter(frame -> frame.getMethodName().contains("send"))
+                        .isPresent());
         if (isSending) {
             Object name = arguments[1];
             senders.noteMessage(
@@ -160,8 +169,8 @@ final class TemplateSenders {
 
     /** {@return the side to which the present call belongs} A plain class between the test and the template can be a helper of the test. */
     private Sender sender() {
-        List<Class<?>> callers = STACK.walk(
-                frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass).toList());
+        List<Class<?>> callers = STACK.walk(frames ->
+                frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass).toList());
         List<Class<?>> between = callers.stream()
                 .takeWhile(type -> !isClassOfTest.test(type.getName()))
                 .toList();
@@ -174,7 +183,8 @@ final class TemplateSenders {
     private boolean isBeanOfApplication(Class<?> type) {
         return areBeans.computeIfAbsent(
                 type,
-                first -> Stream.<Class<?>>iterate(type, each -> each != null && each != Object.class, Class::getSuperclass)
+                first -> Stream.<Class<?>>iterate(
+                                        type, each -> each != null && each != Object.class, Class::getSuperclass)
                                 .noneMatch(each -> LIBRARIES.stream().anyMatch(each.getName()::startsWith))
                         && context.getBeanNamesForType(type, true, false).length > 0);
     }

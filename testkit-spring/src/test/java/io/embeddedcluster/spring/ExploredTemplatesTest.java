@@ -45,7 +45,8 @@ import org.springframework.kafka.core.KafkaTemplate;
 @Isolated("an exploration closes contexts in Spring's cache, which all classes of a JVM share")
 class ExploredTemplatesTest {
 
-    private static final String OTHER_FAULTS = "lose-,close-,very-,outage,restart-,member,time-out,block-,then,FETCH,MESSAGE,ACK,COMMIT";
+    private static final String OTHER_FAULTS =
+            "lose-,close-,very-,outage,restart-,member,time-out,block-,then,FETCH,MESSAGE,ACK,COMMIT";
 
     private static String summary(Class<?> testCase, String except) {
         return EngineTestKit.engine("junit-jupiter")
@@ -155,7 +156,9 @@ class ExploredTemplatesTest {
             var unusedResult = template.send("orders", order);
         }
 
-        @KafkaListener(id = "saga", topics = {"orders", "refunds"})
+        @KafkaListener(
+                id = "saga",
+                topics = {"orders", "refunds"})
         void listen(String message) {
             receive(message);
         }

@@ -35,8 +35,12 @@ final class AmqpClients {
                             ? factory.newConnection()
                             : factory.newConnection().createChannel();
             return new InjectedResource(
-                    client, () -> factory.connections.forEach(connection -> connection.abort(CLOSE_TIMEOUT_MILLIS)))
-.asSenderOfTest(rabbit, request -> sockets.stream().anyMatch(socket -> request.peer().endsWith(":" + socket.getLocalPort())));
+                            client,
+                            () -> factory.connections.forEach(connection -> connection.abort(CLOSE_TIMEOUT_MILLIS)))
+                    .asSenderOfTest(
+                            rabbit,
+                            request -> sockets.stream()
+                                    .anyMatch(socket -> request.peer().endsWith(":" + socket.getLocalPort())));
         } catch (IOException | TimeoutException e) {
             throw new ClusterStateException("cannot connect to " + rabbit.addresses() + ": " + e, e);
         }

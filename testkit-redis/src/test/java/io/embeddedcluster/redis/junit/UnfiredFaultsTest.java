@@ -9,6 +9,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
+import io.lettuce.core.api.StatefulRedisConnection;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
-import redis.clients.jedis.JedisPooled;
 
 /** What the user learns about faults that have tested nothing. */
 @Isolated("reads the standard error stream")
@@ -48,7 +48,8 @@ class UnfiredFaultsTest {
 
     private static TestExecutionResult run(String name) {
         return EngineTestKit.engine("junit-jupiter")
-                .selectors(selectMethod(FaultsTestCase.class, name, World.class, RedisCluster.class, JedisPooled.class))
+                .selectors(selectMethod(
+                        FaultsTestCase.class, name, World.class, RedisCluster.class, StatefulRedisConnection.class))
                 .execute()
                 .testEvents()
                 .finished()
@@ -61,7 +62,7 @@ class UnfiredFaultsTest {
     void misspelledMomentFailsTheTestAndListsTheMoments() {
         assertThat(run("misspelled").getThrowable().orElseThrow())
                 .hasMessage("A fault never fired: wait for the moment of"
- + " late-answer at INCR of key cuont, call 1. Its moment has not occurred. These moments have"
+                        + " late-answer at INCR of key cuont, call 1. Its moment has not occurred. These moments have"
                         + " occurred: \"INCR of key count\" (2 times), \"GET of key count\" (once)");
         assertThat(lines()).isEmpty();
     }
@@ -118,43 +119,44 @@ class UnfiredFaultsTest {
     @SuppressWarnings("CheckReturnValue") // These tests make the mistake on purpose.
     static class FaultsTestCase {
         @Test
-        void misspelled(World world, RedisCluster redis, JedisPooled jedis) {
+        void misspelled(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults().at("INCR of key cuont").inject("late-answer");
-            jedis.get("count");
-            jedis.incr("count");
-            jedis.incr("count");
+            client.sync().get("count");
+            client.sync().incr("count");
+            client.sync().incr("count");
         }
 
         @Test
-        void lateCall(World world, RedisCluster redis, JedisPooled jedis) {
+        void lateCall(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults().at("INCR of key count").onCall(2).inject("late-answer");
-            jedis.incr("count");
+            client.sync().incr("count");
         }
 
         @Test
-        void firedOrAsked(World world, RedisCluster redis, JedisPooled jedis) {
+        void firedOrAsked(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults().at("INCR of key count").inject("late-answer");
             Fault asked = world.faults().at("INCR of key other").inject("late-answer");
-            Fault closed = redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
-            jedis.incr("count");
+            Fault closed =
+                    redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
+            client.sync().incr("count");
             closed.close();
             assertThat(asked.timesFired() + closed.timesFired()).isZero();
         }
 
         @Test
-        void failing(World world, RedisCluster redis, JedisPooled jedis) {
+        void failing(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults().at("INCR of key count").inject("late-answer");
             throw new AssertionError("its own failure");
         }
 
         @Test
-        void aborted(World world, RedisCluster redis, JedisPooled jedis) {
+        void aborted(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults().at("INCR of key count").inject("late-answer");
             abort();
         }
 
         @Test
-        void idle(World world, RedisCluster redis, JedisPooled jedis) {
+        void idle(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults().at("INCR of key closed").inject("late-answer").close();
             redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
             redis.faults().on(redis.nodes().get(0)).command("GET").once();
@@ -163,7 +165,7 @@ class UnfiredFaultsTest {
         }
 
         @Test
-        void scheduled(World world, RedisCluster redis, JedisPooled jedis) {
+        void scheduled(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults()
                     .schedule(1)
                     .inOrder(FaultKind.LOSE_ANSWERS, FaultKind.REFUSE)

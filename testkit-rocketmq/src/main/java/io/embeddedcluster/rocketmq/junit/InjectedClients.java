@@ -50,7 +50,8 @@ final class InjectedClients {
         if (type == DefaultMQProducer.class) {
             start(producer);
         }
-        return new InjectedResource(producer, producer::shutdown).asSenderOfTest(rocket, request -> request.clientId().equals(group));
+        return new InjectedResource(producer, producer::shutdown)
+                .asSenderOfTest(rocket, request -> request.clientId().equals(group));
     }
 
     /** Clients with one instance name share their connections, and a broadcasting consumer keeps its offsets in a file with this name. */

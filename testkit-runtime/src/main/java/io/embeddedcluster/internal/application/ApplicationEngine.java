@@ -102,7 +102,8 @@ public final class ApplicationEngine extends LiveEngine {
     /** {@return the name of an instance that has a thread in a class of these packages at present} Threading: any thread. */
     public Optional<String> instanceInside(List<String> packages) {
         return instances.stream()
-                .filter(instance -> instance.hasStarted() && instance.incarnation().isInside(packages))
+                .filter(instance ->
+                        instance.hasStarted() && instance.incarnation().isInside(packages))
                 .map(InstanceControl::name)
                 .findFirst();
     }

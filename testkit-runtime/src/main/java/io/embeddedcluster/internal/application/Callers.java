@@ -56,7 +56,9 @@ final class Callers implements AutoCloseable {
                     first -> member.engine().edges().install("the sessions of instances", node -> new RequestRule() {
                         @Override
                         public RequestVerdict onRequest(EdgeRequest request) {
-                            behind(node, request.peer()).ifPresent(incarnation -> note(member, new Presence(incarnation, adapter, request)));
+                            behind(node, request.peer())
+                                    .ifPresent(
+                                            incarnation -> note(member, new Presence(incarnation, adapter, request)));
                             return RequestVerdict.PASS;
                         }
                     }));

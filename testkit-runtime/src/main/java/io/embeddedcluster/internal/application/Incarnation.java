@@ -71,8 +71,7 @@ final class Incarnation {
 
     /** {@return whether a thread is in a class of these packages at present} */
     boolean isInside(List<String> packages) {
-        return threads.ownFrames()
-                .anyMatch(frame -> packages.stream().anyMatch(frame.getClassName()::startsWith));
+        return threads.ownFrames().anyMatch(frame -> packages.stream().anyMatch(frame.getClassName()::startsWith));
     }
 
     Gate gate() {

@@ -39,9 +39,10 @@ final class Plan {
     static void requireOwnAddresses(Baselines baselines) {
         List<String> findings = baselines.second().counts().wrongAddresses();
         if (!findings.isEmpty() && !baselines.first().counts().wrongAddresses().isEmpty()) {
-            throw new PlanException(String.join(", and ", findings)
-                    + ", so a kill or a pause of the instance cannot stop this client (expected: clients that the instance creates"
-                    + " with the addresses in instance.properties(), not with cluster.clientProperties() or other addresses of the cluster)");
+            throw new PlanException(
+                    String.join(", and ", findings)
+                            + ", so a kill or a pause of the instance cannot stop this client (expected: clients that the instance creates"
+                            + " with the addresses in instance.properties(), not with cluster.clientProperties() or other addresses of the cluster)");
         }
     }
 

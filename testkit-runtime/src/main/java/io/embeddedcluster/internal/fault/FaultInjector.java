@@ -179,7 +179,8 @@ public class FaultInjector implements ClusterFaults {
 
     @Override
     public DiskFaults disk(FaultTarget node) {
-        return new DiskInjector(engine, beginChain("the disk", node, "full()"), nodeName(node), recordFiles, Firing.ALWAYS);
+        return new DiskInjector(
+                engine, beginChain("the disk", node, "full()"), nodeName(node), recordFiles, Firing.ALWAYS);
     }
 
     @Override

@@ -168,7 +168,8 @@ final class Nemesis {
         return begun;
     }
 
-    private Optional<ScheduledFault.Begun> attempt(ApplicationFault kind, Choices.Choice choice, RandomGenerator random) {
+    private Optional<ScheduledFault.Begun> attempt(
+            ApplicationFault kind, Choices.Choice choice, RandomGenerator random) {
         List<Map.Entry<ApplicationFault, ScheduledFault>> untried =
                 new ArrayList<>(choice.target().supported(kind));
         while (!untried.isEmpty()) {

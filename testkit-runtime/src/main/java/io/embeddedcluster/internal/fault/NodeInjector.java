@@ -53,7 +53,8 @@ public class NodeInjector {
 
     /** Selects the moments at which one of these nodes writes this event into the journal. */
     public final CrashPoints at(Event event) {
-        return new CrashInjector(engine, active.beginChain(event + " at " + nodes, "crash()"), nodes, event, Firing.ALWAYS);
+        return new CrashInjector(
+                engine, active.beginChain(event + " at " + nodes, "crash()"), nodes, event, Firing.ALWAYS);
     }
 
     /** Makes the nodes slower by this factor. */

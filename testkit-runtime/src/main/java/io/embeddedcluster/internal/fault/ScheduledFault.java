@@ -15,7 +15,8 @@ import java.util.random.RandomGenerator;
  * @param needs the capabilities that the engine must have
  * @param attempt injects the fault into a subject that the random numbers select; returns empty if the cluster has no subject at present
  */
-public record ScheduledFault(String subject, List<Capability> needs, Function<RandomGenerator, Optional<Begun>> attempt) {
+public record ScheduledFault(
+        String subject, List<Capability> needs, Function<RandomGenerator, Optional<Begun>> attempt) {
 
     /**
      * A fault that has begun.

@@ -117,7 +117,8 @@ abstract class ClusterLifecycle extends FailureReports
                     context.getExecutionException().isPresent() ? Optional.empty() : faults.unfiredMoment();
             faults.testEnds(ordersItsMethods(context));
             TestWorlds.links(context).forEach(link -> link.faults().heal());
-            TestWorlds.links(context).forEach(link -> ClusterParts.of(link).active().reportEnded());
+            TestWorlds.links(context)
+                    .forEach(link -> ClusterParts.of(link).active().reportEnded());
             if (unfired.isPresent()) {
                 throw unfired.get();
             }

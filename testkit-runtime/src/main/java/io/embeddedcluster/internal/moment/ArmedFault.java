@@ -187,7 +187,8 @@ public final class ArmedFault implements Moments.Listener {
         hit = now;
         occurrence.member().engine().record("fault-fired", now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.
-        Thread thread = new Thread(group, () -> UnfiredFaults.runIgnoring(() -> act(faultType, held)), "embedded-cluster-fault");
+        Thread thread = new Thread(
+                group, () -> UnfiredFaults.runIgnoring(() -> act(faultType, held)), "embedded-cluster-fault");
         thread.setDaemon(true);
         thread.start();
         return true;

@@ -48,7 +48,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                     side,
                     IntStream.rangeClosed(1, all.size())
                             .filter(call -> all.get(call - 1).isOfTest()
-                                    && MomentCounts.isFor(targets, all.get(call - 1).occurrence()))
+                                    && MomentCounts.isFor(
+                                            targets, all.get(call - 1).occurrence()))
                             .boxed()
                             .collect(Collectors.toSet())));
             return new MomentCounts.Moment(name, first.role(), new EnumMap<>(counts), options, inputCalls);
@@ -185,7 +186,10 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     private static void countEachSubject(
-            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence, Optional<Send> send) {
+            Map<String, Tally> tallies,
+            Function<RequestSubject, String> naming,
+            Occurrence occurrence,
+            Optional<Send> send) {
         occurrence.subjects().stream().map(naming).distinct().forEach(name -> count(tallies, name, occurrence, send));
     }
 
@@ -239,7 +243,11 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         Function<Map<String, Tally>, Map<String, MomentCounts.Count>> copy = tallies -> {
             Map<String, MomentCounts.Count> counts = new LinkedHashMap<>();
             tallies.forEach((name, tally) -> counts.put(
-                    name, count(tally.moment(name, options.apply(tally.first), targets), tally.first, isOfApplication.test(tally.first))));
+                    name,
+                    count(
+                            tally.moment(name, options.apply(tally.first), targets),
+                            tally.first,
+                            isOfApplication.test(tally.first))));
             return counts;
         };
         return new MomentCounts(

@@ -63,7 +63,9 @@ public record MomentCounts(
 
         /** {@return the numbers of the calls on one side, from 1} */
         public List<Integer> calls(FaultType.Side side) {
-            return IntStream.rangeClosed(1, counts.getOrDefault(side, 0)).boxed().toList();
+            return IntStream.rangeClosed(1, counts.getOrDefault(side, 0))
+                    .boxed()
+                    .toList();
         }
 
         /** {@return the numbers of the calls on one side that are no input of the test} */
@@ -74,7 +76,8 @@ public record MomentCounts(
 
         /** {@return whether all occurrences are input of the test} */
         public boolean isInput() {
-            return counts.keySet().stream().allMatch(side -> callsOfApplication(side).isEmpty());
+            return counts.keySet().stream()
+                    .allMatch(side -> callsOfApplication(side).isEmpty());
         }
     }
 

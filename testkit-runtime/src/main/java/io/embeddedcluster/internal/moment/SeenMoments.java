@@ -32,7 +32,10 @@ final class SeenMoments implements Moments.Listener {
         }
         List<String> names = occurrence.subjects().isEmpty()
                 ? List.of(occurrence.wideName())
-                : occurrence.subjects().stream().map(occurrence::name).distinct().toList();
+                : occurrence.subjects().stream()
+                        .map(occurrence::name)
+                        .distinct()
+                        .toList();
         for (String name : names) {
             if (countsByName.size() < MOST_NAMES || countsByName.containsKey(name)) {
                 countsByName

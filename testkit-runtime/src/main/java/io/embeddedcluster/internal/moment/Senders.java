@@ -85,7 +85,9 @@ public final class Senders implements Moments.Listener, AutoCloseable {
         List<Send> ofClient = sends.stream()
                 .filter(send -> SendLog.haveSameClient(send.occurrence(), commit))
                 .toList();
-        return !receivers.contains(commit.request().peer()) && !ofClient.isEmpty() && ofClient.stream().allMatch(this::isInput);
+        return !receivers.contains(commit.request().peer())
+                && !ofClient.isEmpty()
+                && ofClient.stream().allMatch(this::isInput);
     }
 
     private boolean isInput(Send send) {

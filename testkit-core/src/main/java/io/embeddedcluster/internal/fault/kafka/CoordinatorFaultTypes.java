@@ -11,8 +11,8 @@ import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
-import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
 import io.embeddedcluster.internal.fault.ScheduledFault;
+import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +100,9 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                         groups.contains(group.groupId()) && !group.members().isEmpty())) {
             context.hasNoTarget();
         }
-        groups.stream().map(this::group).forEach(sender.isEmpty() ? KafkaGroupFaults::tryToExpelAll : group -> group.tryToExpel(sender));
+        groups.stream()
+                .map(this::group)
+                .forEach(sender.isEmpty() ? KafkaGroupFaults::tryToExpelAll : group -> group.tryToExpel(sender));
     }
 
     private void visit(FaultContext context) {
@@ -119,7 +121,8 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
         String open = "an open transaction";
         return Map.of(
                 ApplicationFault.EXPEL_MEMBER, new ScheduledFault("a group with a member", OF_GROUPS, this::expelOne),
-                ApplicationFault.ADD_MEMBER, new ScheduledFault("a group whose members are plain consumers", OF_GROUPS, this::addMember),
+                ApplicationFault.ADD_MEMBER,
+                        new ScheduledFault("a group whose members are plain consumers", OF_GROUPS, this::addMember),
                 ApplicationFault.TIME_OUT_TRANSACTION, new ScheduledFault(open, OF_TRANSACTIONS, this::timeOut),
                 ApplicationFault.FENCE_PRODUCER, new ScheduledFault(open, OF_TRANSACTIONS, this::fence));
     }
@@ -134,8 +137,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     private Optional<Begun> expelOne(RandomGenerator random) {
         return ScheduledFault.oneOf(stableGroups(), random)
                 .flatMap(group -> ScheduledFault.oneOf(group.members(), random)
-                        .filter(member ->
-                                group(group.groupId()).tryToExpel(member.memberId()))
+                        .filter(member -> group(group.groupId()).tryToExpel(member.memberId()))
                         .map(member -> Begun.once("group " + group.groupId())));
     }
 

@@ -95,12 +95,17 @@ public class KafkaFaults extends FaultInjector implements Faults {
     @Override
     public TransactionFaults transaction(String transactionalId) {
         requireBrokers(engine);
-        return new KafkaTransactionFaults(engine, active.beginChain("transactional id " + transactionalId, "timeOut()"), transactionalId);
+        return new KafkaTransactionFaults(
+                engine, active.beginChain("transactional id " + transactionalId, "timeOut()"), transactionalId);
     }
 
     @Override
     public Reaction when(Event event) {
-        return new EventReaction(engine, active.beginChain("the event " + event, "then(action)"), event, entry -> new KafkaFaultsAtEvent(nodes, engine, active, entry));
+        return new EventReaction(
+                engine,
+                active.beginChain("the event " + event, "then(action)"),
+                event,
+                entry -> new KafkaFaultsAtEvent(nodes, engine, active, entry));
     }
 
     CoordinatorFaultTypes ofCoordinators() {

@@ -110,7 +110,15 @@ final class JmsAdapter extends SystemAdapter {
 
     @Override
     public List<String> sendingMethods() {
-        return List.of("org.apache.activemq.ActiveMQMessageProducer", "org.apache.activemq.ActiveMQProducer", "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer", "org.apache.activemq.artemis.jms.client.ActiveMQJMSProducer", "org.apache.qpid.jms.JmsMessageProducer", "org.apache.qpid.jms.JmsProducer", "org.springframework.jms.core.JmsTemplate.send", "org.springframework.jms.core.JmsTemplate.convertAndSend");
+        return List.of(
+                "org.apache.activemq.ActiveMQMessageProducer",
+                "org.apache.activemq.ActiveMQProducer",
+                "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer",
+                "org.apache.activemq.artemis.jms.client.ActiveMQJMSProducer",
+                "org.apache.qpid.jms.JmsMessageProducer",
+                "org.apache.qpid.jms.JmsProducer",
+                "org.springframework.jms.core.JmsTemplate.send",
+                "org.springframework.jms.core.JmsTemplate.convertAndSend");
     }
 
     @Override

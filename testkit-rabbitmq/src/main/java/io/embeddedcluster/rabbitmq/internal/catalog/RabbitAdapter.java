@@ -102,8 +102,14 @@ final class RabbitAdapter extends SystemAdapter {
 
     @Override
     public List<String> sendingMethods() {
-        return Stream.of("ChannelN", "AMQConnection", "recovery.AutorecoveringChannel", "recovery.AutorecoveringConnection")
- .flatMap(type -> Stream.of("basicPublish", "waitForConfirms", "txCommit", "close").map(method -> "com.rabbitmq.client.impl." + type + "." + method)).toList();
+        return Stream.of(
+                        "ChannelN",
+                        "AMQConnection",
+                        "recovery.AutorecoveringChannel",
+                        "recovery.AutorecoveringConnection")
+                .flatMap(type -> Stream.of("basicPublish", "waitForConfirms", "txCommit", "close")
+                        .map(method -> "com.rabbitmq.client.impl." + type + "." + method))
+                .toList();
     }
 
     @Override

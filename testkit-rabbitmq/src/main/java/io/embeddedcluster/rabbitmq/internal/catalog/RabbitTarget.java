@@ -31,7 +31,8 @@ final class RabbitTarget extends ChaosTarget {
             if (operator.nodes().get().size() > 1) {
                 all.put(
                         ApplicationFault.CANCEL_CONSUMER,
-                        new ScheduledFault("a consumer of a classic queue that is not exclusive", List.of(), this::cancel));
+                        new ScheduledFault(
+                                "a consumer of a classic queue that is not exclusive", List.of(), this::cancel));
             }
         }
         return all;

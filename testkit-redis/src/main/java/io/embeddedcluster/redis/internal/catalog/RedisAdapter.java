@@ -157,7 +157,10 @@ final class RedisAdapter extends SystemAdapter {
 
     @Override
     public List<String> sendingMethods() {
-        return Stream.of("Jedis", "UnifiedJedis").flatMap(type -> SENDING.stream().map(command -> "redis.clients.jedis." + type + "." + command.toLowerCase(Locale.ROOT))).toList();
+        return Stream.of("Jedis", "UnifiedJedis")
+                .flatMap(type -> SENDING.stream()
+                        .map(command -> "redis.clients.jedis." + type + "." + command.toLowerCase(Locale.ROOT)))
+                .toList();
     }
 
     @Override
