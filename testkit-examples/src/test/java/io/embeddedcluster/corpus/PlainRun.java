@@ -52,8 +52,9 @@ final class PlainRun implements InvocationInterceptor {
         } catch (UnsupportedOperationException refusal) {
             throw new TestAbortedException(refusal.getMessage());
         } finally {
-            context.publishReportEntry(
-                    CODE, Boolean.toString(faults.stream().allMatch(fault -> fault.timesFired() > 0)));
+            // A fault that never fires fails the test unless the test asks it, so this method asks each fault.
+            List<Long> counts = faults.stream().map(Fault::timesFired).toList();
+            context.publishReportEntry(CODE, Boolean.toString(!counts.contains(0L)));
         }
     }
 }

@@ -1,0 +1,107 @@
+package io.embeddedcluster.rabbitmq;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** An exploration knows to which side a connection belongs. */
+@Timeout(300)
+@Tag("comparison")
+class ExploredSendersTest {
+
+    private static String summary(Class<?> testCase) {
+        return EngineTestKit.engine("junit-jupiter")
+                .configurationParameter("embeddedcluster.explore.workers", "0")
+                .selectors(selectClass(ExplorationFiles.forget(testCase)))
+                .execute()
+                .allEvents()
+                .reportingEntryPublished()
+                .stream()
+                .map(event -> event.getRequiredPayload(ReportEntry.class)
+                        .getKeyValuePairs()
+                        .getOrDefault("exploration", ""))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void injectedChannelIsTheTestsAlthoughItSendsLate() {
+        assertThat(summary(LateChannelTestCase.class))
+                .containsPattern("PUBLISH of queue refunds\n  left out, because the test itself.*nack");
+    }
+
+    @Test
+    void instanceMayReachItsClusterThroughALink() {
+        assertThat(summary(LinkTestCase.class)).contains("EFFECT shipped by shipper");
+    }
+
+    private static Connection consume(ConnectionFactory factory, Effects<String> shipped)
+            throws IOException, TimeoutException {
+        Connection connection = factory.newConnection();
+        Channel channel = connection.createChannel();
+        for (String queue : List.of("orders", "refunds")) {
+            channel.basicConsume(queue, true, (tag, message) -> shipped.add(queue), tag -> {});
+        }
+        return connection;
+    }
+
+    private static void send(World world, Channel channel, String queue, Effects<String> shipped) throws IOException {
+        long before = shipped.count();
+        channel.basicPublish("", queue, null, queue.getBytes(UTF_8));
+        world.await().until("the message to " + queue + " has come", () -> shipped.count() > before);
+    }
+
+    @EmbeddedRabbit(
+            nodes = 1,
+            queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "refunds")})
+    static class LateChannelTestCase {
+        @ExploreTest(seconds = 1, except = "lose-")
+        void test(World world, ConnectionFactory factory, Channel shop, Channel support) throws Exception {
+            Effects<String> shipped = world.effects("shipped");
+            Connection shipper = consume(factory, shipped);
+            try (shipper) {
+                send(world, shop, "orders", shipped);
+                send(world, support, "refunds", shipped);
+            }
+        }
+    }
+
+    @EmbeddedRabbit(
+            nodes = 1,
+            queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "refunds")})
+    static class LinkTestCase {
+        @ExploreTest(
+                seconds = 1,
+                except = {"REQUEST", "kill", "pause", "restart"})
+        void test(World world, RabbitCluster rabbit, Channel shop) throws Exception {
+            Effects<String> shipped = world.effects("shipped");
+            world.link("broker", rabbit.addresses());
+            world.application("shipper", 1, instance -> {
+                ConnectionFactory factory = new ConnectionFactory();
+                factory.setUri("amqp://" + instance.properties().getProperty("link.broker"));
+                factory.setUsername(rabbit.user());
+                factory.setPassword(rabbit.password());
+                return consume(factory, shipped.by(instance));
+            });
+            send(world, shop, "orders", shipped);
+        }
+    }
+}
