@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
+import redis.clients.jedis.exceptions.JedisException;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,24 @@ class ExplorationResultTest {
         @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisClient client) {
             assertThat(client.incr("count")).isOne();
+        }
+    }
+
+    @Test
+    void faultWithoutATargetAndFaultThatOutlastsTheTestHaveNotPassed() {
+        assertThat(summary(run(BriefTestCase.class))).contains("the fault had nothing to act on: expire-keys [1]", "the test passed before the fault was over: outage [1]");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class BriefTestCase {
+        @ExploreTest(except = {"answer", "close", "request", "restart"})
+        void test(World world, RedisClient client) {
+            world.effects("greeted").add("anna");
+            try {
+                client.sadd("greeted", "anna");
+            } catch (JedisException failed) {
+                // The statistics are optional.
+            }
         }
     }
 

@@ -21,8 +21,8 @@ public interface FaultContext {
     /** Lets the request, the response or the effect go on. */
     void release();
 
-    /** Says that the fault has nothing to act on, such as a group without members. The case has then not passed. */
-    void hasNoTarget();
+    /** Says whether the fault has found something to act on, such as a member of a group. Otherwise the case has no result. */
+    void reportTarget(boolean isFound);
 
     /** Waits for some time. */
     void sleep(Duration time);

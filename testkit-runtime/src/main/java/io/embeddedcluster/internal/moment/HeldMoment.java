@@ -89,8 +89,8 @@ final class HeldMoment implements FaultContext {
     }
 
     @Override
-    public void hasNoTarget() {
-        hasTarget = false;
+    public void reportTarget(boolean isFound) {
+ hasTarget = isFound;
     }
 
     /** {@return false if the action has found nothing to act on} */

@@ -53,9 +53,11 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
         return Stream.of(
                         FaultType.after("end-locks", 2, story, FaultType.anyOf("SHARE_FETCH")),
                         FaultType.before("end-locks", 2, story, FaultType.anyOf("SHARE_ACKNOWLEDGE")))
-                .map(faultType -> faultType.does(context -> groups(context)
-                        .forEach(group -> engine.coordinatorFaults()
-                                .endLocks(group, context.request().member()::equals))));
+                .map(faultType -> faultType.does(context -> actOnEach(context, groups(context), group -> engine.coordinatorFaults().endLocks(group, context.request().member()::equals))));
+    }
+
+    private static void actOnEach(FaultContext context, List<String> ids, Predicate<String> action) {
+        context.reportTarget(!ids.stream().filter(action).toList().isEmpty());
     }
 
     private Stream<FaultType> ofCoordinators() {
@@ -71,9 +73,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                                 2,
                                 "the transaction timed out",
                                 FaultType.anyOf("END_TXN", "TXN_OFFSET_COMMIT"))
-                        .does(context -> context.request()
-                                .named(KafkaAdapter.TRANSACTION)
-                                .forEach(id -> transaction(id).tryToTimeOut()))
+                        .does(context -> actOnEach(context, context.request().named(KafkaAdapter.TRANSACTION), id -> transaction(id).tryToTimeOut()))
                         .with(SPARES_INPUT));
     }
 
@@ -94,24 +94,14 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
 
     private void expel(FaultContext context) {
         String sender = context.request().member();
-        List<String> groups = groups(context);
-        if (engine.groups().groups().stream()
-                .noneMatch(group ->
-                        groups.contains(group.groupId()) && !group.members().isEmpty())) {
-            context.hasNoTarget();
-        }
-        groups.stream()
-                .map(this::group)
-                .forEach(sender.isEmpty() ? KafkaGroupFaults::tryToExpelAll : group -> group.tryToExpel(sender));
+        actOnEach(context, groups(context), id -> sender.isEmpty() ? group(id).tryToExpelAll() : group(id).tryToExpel(sender));
     }
 
     private void visit(FaultContext context) {
         List<Fault> guests = groups(context).stream()
                 .flatMap(id -> group(id).tryToAddMember().stream())
                 .toList();
-        if (guests.isEmpty()) {
-            context.hasNoTarget();
-        }
+        context.reportTarget(!guests.isEmpty());
         context.release();
         context.awaitOthers();
         guests.forEach(Fault::close);

@@ -47,9 +47,7 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                                 .filter(session -> !session.ephemerals().isEmpty())
                                 .map(session -> session.id())
                                 .toList();
-                        if (owners.isEmpty()) {
-                            context.hasNoTarget();
-                        }
+                        context.reportTarget(!owners.isEmpty());
                         owners.forEach(session -> expire(ensemble, session));
                         context.awaitTakeover();
                     }));

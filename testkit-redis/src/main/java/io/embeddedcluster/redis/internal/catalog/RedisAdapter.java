@@ -199,7 +199,7 @@ final class RedisAdapter extends SystemAdapter {
                             "the application stood still until its short-lived keys had expired",
                             FaultType.anyOf(FaultType.EFFECT))
                     .does(context -> {
-                        operator.engine().endLeases(address -> true);
+                        context.reportTarget(operator.engine().endLeases(address -> true) > 0);
                         context.awaitTakeover();
                     }));
             faultTypes.addAll(evictions());
@@ -263,8 +263,7 @@ final class RedisAdapter extends SystemAdapter {
                                 2,
                                 "the memory of {node} was full, and it evicted the key of the request",
                                 api -> CommandNames.hasKeys(api) && role(api) != RequestRole.RECEIVES)
-                        .does(context -> operator.engine()
-                                .evict(key -> context.request().named("key").contains(key.text())))
+                        .does(context -> context.reportTarget(operator.engine().evict(key -> context.request().named("key").contains(key.text())) > 0))
                         .with(LEAVES_NO_TRACE, SPARES_INPUT, FaultType.Trait.LOSES_SILENTLY),
                 FaultType.before(
                                 "evict-keys",
@@ -272,7 +271,7 @@ final class RedisAdapter extends SystemAdapter {
                                 "the memory was full, and Redis evicted all keys that its policy allows",
                                 FaultType.anyOf(FaultType.EFFECT))
                         .does(context -> {
-                            operator.engine().evict(key -> true);
+                            context.reportTarget(operator.engine().evict(key -> true) > 0);
                             context.awaitTakeover();
                         })
                         .with(LEAVES_NO_TRACE));
@@ -297,18 +296,18 @@ final class RedisAdapter extends SystemAdapter {
         int slot = HashSlot.of(key);
         // The first fault of a pair can still move the slot.
         context.await(FAILOVER_LIMIT, () -> operator.engine().hasRecovered() && !SlotMove.isMoving(operator, slot));
-        SlotMove.targets(operator, slot).stream()
-                .findFirst()
-                .ifPresent(target -> keep(context, faults.moveSlot(slot, target, List.of(key))));
+        SlotMove.targets(operator, slot).stream().findFirst().ifPresentOrElse(target -> keep(context, faults.moveSlot(slot, target, List.of(key))), () -> context.reportTarget(false));
     }
 
     /** A client with an old topology can send its request to a replica. Then the master of this replica hands its role over. */
     private void failOver(FaultContext context) {
         context.await(FAILOVER_LIMIT, operator.engine()::hasRecovered);
         ClusterNode master = operator.masterOf(context.node()).orElse(context.node());
-        if (!operator.replicasOf(master).isEmpty()) {
-            keep(context, faults.failOver(master));
-        }
+        if (operator.replicasOf(master).isEmpty()) {
+ context.reportTarget(false);
+ } else {
+ keep(context, faults.failOver(master));
+ }
     }
 
     private static void keep(FaultContext context, Fault fault) {
@@ -322,8 +321,9 @@ final class RedisAdapter extends SystemAdapter {
         List<Fault> lags = operator.replicasOf(context.node()).stream()
                 .map(replica -> faults.lagReplica(replica, ServerFaults.LAG))
                 .toList();
-        context.release();
-        context.sleep(ServerFaults.LAG);
+ context.reportTarget(!lags.isEmpty());
+ context.release();
+ context.sleep(ServerFaults.LAG);
         lags.forEach(Fault::close);
     }
 
@@ -343,7 +343,8 @@ final class RedisAdapter extends SystemAdapter {
         context.await(FAILOVER_LIMIT, operator.engine().topology()::isFullyReplicated);
         List<ClusterNode> replicas = operator.replicasOf(master);
         if (replicas.isEmpty()) {
-            return;
+ context.reportTarget(false);
+ return;
         }
         List<Fault> losses = replicas.stream()
                 .map(replica -> faults.link(master, replica).blackHole())

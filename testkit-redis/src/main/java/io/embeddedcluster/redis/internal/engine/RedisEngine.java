@@ -237,8 +237,8 @@ public final class RedisEngine extends ServersEngine {
     }
 
     @Override
-    public void endLeases(Predicate<String> addresses) {
-        slots.forEach(slot -> slot.ask("let keys expire", node -> node.endLeases(addresses)));
+    public int endLeases(Predicate<String> addresses) {
+        return slots.stream().mapToInt(slot -> slot.ask("let keys expire", node -> node.endLeases(addresses)).orElse(0)).sum();
     }
 
     @Override

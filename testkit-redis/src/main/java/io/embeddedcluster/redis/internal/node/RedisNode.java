@@ -89,10 +89,9 @@ public final class RedisNode implements NodeProgram {
         return server.subjects(request);
     }
 
-    /** Lets the short-lived keys expire that the clients with these addresses have changed last, while the edge had rules. */
-    public RedisNode endLeases(Predicate<String> addresses) {
-        server.endLeases(addresses);
-        return this;
+    /** Lets the short-lived keys expire that the clients with these addresses have changed last, while the edge had rules. Returns their number. */
+    public int endLeases(Predicate<String> addresses) {
+ return server.endLeases(addresses);
     }
 
     /** Evicts some keys of a master as far as the policy allows it, and returns their number. */

@@ -267,12 +267,15 @@ final class RedisServer {
         waiters.serve();
     }
 
-    /** Lets the short-lived keys expire that some clients have changed last. */
-    void endLeases(Predicate<String> addresses) {
+    /** Lets the short-lived keys expire that some clients have changed last, and returns their number. */
+    int endLeases(Predicate<String> addresses) {
         setTime();
-        if (!copies.replication().isReplica()) {
-            repeat(leases.ending(databases, addresses));
+        if (copies.replication().isReplica()) {
+            return 0;
         }
+        List<Effect> expiries = leases.ending(databases, addresses);
+        repeat(expiries);
+        return expiries.size();
     }
 
     /** Deletes keys that another server has got from a client's {@code MIGRATE}. */

@@ -122,6 +122,9 @@ public final class Judge {
         if (failure.source() != Source.NO_RESULT && run.faults() == Faults.NONE_CAME) {
             return Result.FLAKY;
         }
+        if (run.faults() == Faults.HAD_NO_TARGET) {
+            return Result.NO_TARGET;
+        }
         if (failure.source() != Source.NO_RESULT && failure.has(HIT_THE_TEST)) {
             return Result.REACHED_THE_TEST;
         }

@@ -61,6 +61,7 @@ class JudgeTest {
             TEST           | WERE_UNDONE  | 30 | 29 | SURPLUS                             | VIOLATION
             TEST           | WERE_UNDONE  | 30 | 29 | DIVERTED WORK_MISSING               | DIVERTED
             TEST           | WERE_UNDONE  | 30 | 29 | HIT_THE_TEST                        | REACHED_THE_TEST
+            TEST           | HAD_NO_TARGET| 30 | 29 | ''                                  | NO_TARGET
             TEST           | NONE_CAME    | 0  | 0  | WITNESS                             | FLAKY
             TEST           | WERE_UNDONE  | 0  | 0  | ''                                  | NO_WITNESS
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS                             | VIOLATION
