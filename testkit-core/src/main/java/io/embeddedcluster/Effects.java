@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * <p>Threading: any thread, several at a time.
  *
- * @param <T> names a record; the check compares the results of {@code toString()}
+ * @param <T> names a record; the check compares the results of {@code toString()}, or the contents of arrays
  */
 public final class Effects<T> {
 

@@ -6,12 +6,14 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.history.RecordText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,12 +22,12 @@ import java.util.stream.Stream;
 /**
  * Compares {@link Effects} with the records of topics. A check looks at the present state, and does not wait for the application.
  *
- * <p>Copies of a record count as one, because a record that was written twice must still have only one effect. Different records with one
- * name count as one only with {@link #namedBy}. Records of aborted transactions must have no effect. A record that was acknowledged and then
- * lost or deleted must have its effect, unless compaction has replaced it.
+ * <p>A record that was sent again after an error must still have only one effect. Equal records that one producer has sent separately need one
+ * effect each. With {@link #namedBy}, all records with one name count as one. Records of aborted transactions must have no effect. A record that
+ * was acknowledged and then lost or deleted must have its effect, unless compaction has replaced it.
  *
  * <p>Each check throws a {@link CheckFailedError} that names the record and the reason. It throws a {@link TestkitException} if the result is
- * unknown, for example because an effect has no record or a partition has no leader. It throws an {@link IllegalArgumentException} for a
+ * unknown, for example because an effect has no record, there are no causes, or a partition has no leader. It throws an {@link IllegalArgumentException} for a
  * topic that does not exist.
  *
  * <p>Threading: any thread.
@@ -65,7 +67,7 @@ public final class EffectsCheck<T> {
                 engine,
                 list,
                 Optional.of((topic, partition, record) -> effectOf.apply(TopicViews.committed(topic, partition, record))
-                        .map(Object::toString)),
+                        .map(RecordText::ofEffect)),
                 markAsUsed);
     }
 
@@ -91,7 +93,7 @@ public final class EffectsCheck<T> {
 
     /**
      * Checks that the records with the same key in the same partition have had their first effects in the order of the log. Records without a
-     * key count as one key. Effects may be missing or repeated.
+     * key keep no order. Effects may be missing or repeated.
      */
     public CheckResult inOrderPerKey(String topic, String... moreTopics) {
         return check(Guarantee.IN_ORDER_PER_KEY, topic, moreTopics);
@@ -104,7 +106,7 @@ public final class EffectsCheck<T> {
         topics.forEach(cluster::topic);
         return result(
                 String.join(", ", topics),
-                effects -> engine.history().check(new EffectQuestion(list, topics, guarantee, naming), effects));
+                effects -> engine.history().check(new EffectQuestion(list, topics, guarantee, naming, faults()), effects));
     }
 
     private CheckResult check(Guarantee guarantee, Effects<?> causes) {
@@ -113,9 +115,13 @@ public final class EffectsCheck<T> {
             throw new IllegalArgumentException(
                     "causes: " + causes + " (expected: effects of the same cluster, and no namedBy)");
         }
-        EffectQuery query = new EffectQuery(list, guarantee, 0, engine.journal().tick());
+        EffectQuery query = new EffectQuery(list, guarantee, 0, engine.journal().tick(), faults());
         return result(
                 causes.count() + " " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
+    }
+
+    private FaultTimes faults() {
+        return FaultTimes.of(engine.journal()::entries);
     }
 
     private CheckResult result(String causes, Function<List<ReportedEffect>, List<Finding>> check) {

@@ -8,6 +8,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -172,15 +173,144 @@ class EffectVerdictsTest {
     }
 
     @Test
-    void equalValuesOfDifferentKeysAreDifferentRecordsButACopyIsNot() {
+    void equalValuesOfDifferentKeysAreDifferentRecords() {
         Effects<String> paid = cluster.effects("paid");
         send("orders", "ann", "10");
-        send("orders", "ann", "10");
-        paid.add("10");
-        assertThat(paid.check().happenedOnceFor("orders").isValid()).isTrue();
-
         send("orders", "bob", "10");
+        paid.add("10");
+
         assertThatThrownBy(() -> paid.check().happenedOnceFor("orders")).isInstanceOf(TestkitException.class);
+    }
+
+    private Effects<String> effects(String list, String... values) {
+        Effects<String> effects = cluster.effects(list);
+        List.of(values).forEach(effects::add);
+        return effects;
+    }
+
+    private void switchLamp(Runnable meanwhile) {
+        cluster.history().start();
+        try (KafkaProducer<byte[], byte[]> remote = producer(Map.of())) {
+            for (String state : List.of("ON", "OFF", "ON")) {
+                remote.send(new ProducerRecord<>("orders", bytes("lamp"), bytes(state)));
+                remote.flush();
+                meanwhile.run();
+            }
+        }
+    }
+
+    @Test
+    void equalRecordsOfOneProducerNeedOneEffectEach() {
+        switchLamp(() -> {});
+
+        effects("switched", "ON", "OFF", "ON").check().happenedOnceFor("orders");
+        effects("switched").check().inOrderPerKey("orders");
+        assertThatThrownBy(() -> effects("lost", "ON", "OFF").check().atLeastOnce("orders"))
+                .hasMessageStartingWith("missing-effect: \"ON\" was lost only once, but it has 2 separate causes");
+        assertThatThrownBy(() -> effects("doubled", "ON", "OFF", "ON", "ON").check().happenedOnceFor("orders"))
+                .hasMessageStartingWith("doubled-effect");
+        assertThatThrownBy(() -> effects("swapped", "ON", "ON", "OFF").check().inOrderPerKey("orders"))
+                .hasMessageStartingWith("reordered-effect");
+        assertThatThrownBy(() -> effects("late", "OFF", "ON").check().inOrderPerKey("orders"))
+                .isInstanceOf(TestkitException.class);
+        effects("named", "ON", "OFF").check().namedBy(CommittedRecord::valueText).happenedOnceFor("orders");
+    }
+
+    @Test
+    void equalRecordsWithAFaultBetweenThemLeaveTheResultUnknown() {
+        switchLamp(() -> cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset().close());
+
+        effects("switched", "ON", "OFF", "ON").check().atLeastOnce("orders");
+        assertThatThrownBy(() -> effects("switched").check().happenedOnceFor("orders"))
+                .isInstanceOf(TestkitException.class)
+                .hasMessageContainingAll("2 equal causes", "namedBy");
+        assertThatThrownBy(() -> effects("lost", "ON", "OFF").check().atLeastOnce("orders"))
+                .isInstanceOf(TestkitException.class);
+    }
+
+    @Test
+    void equalRecordsOfTwoProducersLeaveTheResultUnknown() {
+        Effects<String> paid = effects("paid", "10");
+        send("orders", "ann", "10");
+        send("orders", "ann", "10");
+
+        assertThatThrownBy(() -> paid.check().happenedOnceFor("orders")).isInstanceOf(TestkitException.class);
+    }
+
+    @Test
+    void equalEffectsOfAListOfCausesNeedOneEffectEach() {
+        Effects<String> asked = effects("asked", "ON", "OFF", "ON");
+
+        effects("switched", "ON", "OFF", "ON").check().happenedOnceFor(asked);
+        assertThatThrownBy(() -> effects("lost", "ON", "OFF").check().atLeastOnce(asked))
+                .hasMessageStartingWith("missing-effect");
+        assertThatThrownBy(() -> effects("dark", "ON", "ON").check().atLeastOnce(asked))
+                .hasMessageStartingWith("missing-effect: \"OFF\" was never dark\n");
+    }
+
+    @Test
+    void aCheckWithoutCausesHasNoResult() {
+        assertThatThrownBy(() -> effects("shipped", "a coat").check().happenedOnceFor(effects("acepted")))
+                .isInstanceOf(TestkitException.class)
+                .hasMessageContaining("the list \"acepted\" is empty");
+        assertThatThrownBy(() -> effects("billed").check().atLeastOnce("orders"))
+                .isInstanceOf(TestkitException.class)
+                .hasMessageContaining("have no causes");
+    }
+
+    @Test
+    void equalBytesAreEqualEffects() {
+        Effects<byte[]> shipped = cluster.effects("shipped");
+        send("orders", null, bytes(200));
+        shipped.add(bytes(200));
+        shipped.check().happenedOnceFor("orders");
+        shipped.check().namedBy(record -> Optional.of(bytes(200))).happenedOnceFor("orders");
+
+        shipped.add(bytes(200));
+        assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders")).hasMessageStartingWith("doubled-effect");
+    }
+
+    @Test
+    void recordsWithoutAKeyKeepNoOrder() {
+        send("orders", null, bytes("a coat"));
+        send("orders", null, bytes("a hat"));
+
+        assertThat(effects("shipped", "a hat", "a coat").check().inOrderPerKey("orders").isValid()).isTrue();
+    }
+
+    @Test
+    void theSameRecordInTheNextTransactionIsNoDuplicate() {
+        Effects<String> shipped = effects("shipped", "a coat");
+        ProducerRecord<byte[], byte[]> order =
+                new ProducerRecord<>("orders", 0, System.currentTimeMillis(), null, bytes("a coat"));
+        try (KafkaProducer<byte[], byte[]> shop = producer(Map.of("transactional.id", "shop"))) {
+            shop.initTransactions();
+            shop.beginTransaction();
+            shop.send(order);
+            shop.flush();
+            shop.abortTransaction();
+            shop.beginTransaction();
+            shop.send(order);
+            shop.commitTransaction();
+        }
+        cluster.await().until("the record is visible", () -> cluster.records("orders").size() == 1);
+
+        cluster.history().requireNoFindings();
+        shipped.check().happenedOnceFor("orders");
+    }
+
+    @Test
+    void aRecordOfATopicThatWasCreatedAgainStillNeedsItsEffect() {
+        Effects<String> shipped = effects("shipped", "a hat");
+        send("orders", "ann", "a coat");
+        cluster.deleteTopic("orders");
+        cluster.createTopic(TopicSpec.of("orders", 1, 1));
+        send("orders", "ann", "a hat");
+
+        assertThatThrownBy(() -> shipped.check().atLeastOnce("orders"))
+                .hasMessageContainingAll("\"a coat\" was never shipped", "the topic was deleted");
+        shipped.add("a coat");
+        shipped.check().happenedOnceFor("orders");
     }
 
     @Test
@@ -202,6 +332,8 @@ class EffectVerdictsTest {
     @Test
     void checksThatNeverRanFailWhenTheClusterCloses() {
         Effects<String> shipped = cluster.effects("shipped");
+        send("orders", "ann", "a coat");
+        shipped.add("a coat");
         shipped.check().atLeastOnce("orders");
         shipped.check().namedBy(record -> Optional.of("order"));
 
@@ -211,7 +343,7 @@ class EffectVerdictsTest {
     }
 
     @Test
-    void theStrictFormFailsOnADuplicateThatKafkaAllows() {
+    void theStrictFormFailsOnADuplicateThatKafkaAllowsUntilTheNextTest() {
         CommandLoop commands = new CommandLoop(AllCommands.of(cluster));
         assertThatThrownBy(cluster.history()::requireNoFindings).isInstanceOf(IllegalStateException.class);
         cluster.history().start();
@@ -230,5 +362,10 @@ class EffectVerdictsTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("duplicate-batch: ");
         assertThat(commands.obey("check-strictly").line()).startsWith("error duplicate-batch: ");
+
+        assertThatThrownBy(() -> effects("shipped").check().atLeastOnce("orders"))
+                .isInstanceOf(CheckFailedError.class);
+        ClusterParts.of(cluster).engine().forgetEarlierTests();
+        cluster.history().requireNoFindings();
     }
 }

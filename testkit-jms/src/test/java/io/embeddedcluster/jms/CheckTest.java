@@ -233,4 +233,20 @@ class CheckTest extends CheckTestBase {
                             "1 delivered again", "jms-1 was killed before it had an acknowledgement of client shipper");
         }
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ARTEMIS_CORE", "CLASSIC_OPENWIRE"})
+    void equalMessagesOfOneProducerNeedOneEffectEach(Setup setup) throws JMSException {
+        start(setup);
+        try (World world = World.of(jms)) {
+            Effects<String> switched = world.effects("switched");
+            send(session("remote"), "ON", "OFF", "ON");
+            switched.add("ON");
+            switched.add("OFF");
+            assertThatThrownBy(() -> switched.check().atLeastOnce("orders")).hasMessageStartingWith("missing-effect");
+
+            switched.add("ON");
+            switched.check().happenedOnceFor("orders");
+        }
+    }
 }

@@ -240,4 +240,15 @@ class RabbitFaultsTest {
                         RabbitCluster.builder().queue("q", QueueType.CLASSIC, Map.of("x-delivery-limit", "3"))::start)
                 .hasMessageStartingWith("queue q: invalid arg 'x-delivery-limit'");
     }
+
+    @Test
+    void equalMessagesOfOnePublisherNeedOneEffectEach(World world, Channel channel) throws Exception {
+        Effects<String> switched = world.effects("switched");
+        assertThat(confirmed(channel, "orders", "ON", "OFF", "ON")).isTrue();
+        List.of("ON", "OFF").forEach(switched::add);
+        assertThatThrownBy(() -> switched.check().atLeastOnce("orders")).hasMessageStartingWith("missing-effect");
+
+        switched.add("ON");
+        switched.check().happenedOnceFor("orders");
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
 import io.embeddedcluster.redis.junit.RedisResource;
 import io.embeddedcluster.redis.junit.RedisScope;
@@ -165,5 +166,37 @@ class QueueCheckTest {
         assertThatThrownBy(() -> done.check().atLeastOnce("jbos"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("[jbos]");
+    }
+
+    @Test
+    void equalJobsOfOneClientNeedOneEffectEach() {
+        ask(client -> client.rpush("lamp", "ON", "OFF", "ON"));
+        ask(client -> client.lpop("lamp", 2)).forEach(done::add);
+        assertThatThrownBy(() -> done.check().atLeastOnce("lamp")).hasMessageStartingWith("missing-effect");
+
+        done.add(ask(client -> client.lpop("lamp")));
+        done.check().happenedOnceFor("lamp");
+        done.check().inOrderPerKey("lamp");
+    }
+
+    @Test
+    void jobThatIsMovedBackIsTheSameJob() {
+        ask(client -> client.rpush("jobs", "coat"));
+        ask(client -> client.lmove("jobs", "mine", ListDirection.LEFT, ListDirection.RIGHT));
+        ask(client -> client.lmove("mine", "jobs", ListDirection.LEFT, ListDirection.RIGHT));
+        done.add(ask(client -> client.lpop("jobs")));
+
+        done.check().happenedOnceFor("jobs");
+    }
+
+    @Test
+    void findingOfAnEarlierTestDoesNotCount() {
+        ask(client -> client.rpush("jobs", "coat"));
+        loseAnswer("LPOP", client -> client.lpop("jobs"));
+        assertThatThrownBy(redis.history()::requireNoFindings).hasMessageContaining("lost-delivery");
+
+        ClusterParts.of(redis).engine().forgetEarlierTests();
+
+        redis.history().requireNoFindings();
     }
 }

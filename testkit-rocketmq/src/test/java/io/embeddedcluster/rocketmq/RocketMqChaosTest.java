@@ -96,7 +96,7 @@ class RocketMqChaosTest {
         });
 
         world.await().atMost(Duration.ofMinutes(2)).until("all orders are shipped", () -> done.containsAll(placed));
-        shipped.check().atLeastOnce("orders");
+        shipped.check().namedBy(order -> order.field("body")).atLeastOnce("orders");
         world.check();
     }
 

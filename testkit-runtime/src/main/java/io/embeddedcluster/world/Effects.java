@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  *
  * <p>Lists with the same name are the same list. Only the testkit implements this interface. Threading: any thread, several at a time.
  *
- * @param <T> names an order or another piece of work; the checks compare the results of {@code toString()}
+ * @param <T> names an order or another piece of work; the checks compare the results of {@code toString()}, or the contents of arrays
  */
 public interface Effects<T> extends Consumer<T> {
 

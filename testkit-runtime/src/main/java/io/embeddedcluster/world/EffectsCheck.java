@@ -6,7 +6,8 @@ import java.util.function.Function;
 
 /**
  * Compares {@link Effects} with their causes: other effects, the records of Kafka topics, or the jobs of Redis lists and streams. A check looks at
- * the present state, and does not wait for the application. Causes with the same name and the same contents count as one.
+ * the present state, and does not wait for the application. A message that was sent again for lack of a confirmation needs no second effect. Equal causes
+ * that one client has sent separately need one effect each. If a fault came between them, or if there are no causes, the result can be unknown.
  *
  * <p>A check of topics covers all their records, also those of earlier tests. The other checks cover what has happened since the world began.
  *
@@ -22,7 +23,7 @@ public interface EffectsCheck<T> {
 
     /**
      * Returns a check that finds the effect of each message with this function. By default, an effect is the text of one field of its message: the
-     * field that matches the most effects.
+     * field that matches the most effects. With this function, all messages with one name count as one.
      *
      * @param effectOf returns the effect; empty for a message that the application should ignore
      */

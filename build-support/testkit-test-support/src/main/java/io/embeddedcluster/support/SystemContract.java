@@ -214,6 +214,9 @@ public abstract class SystemContract<C extends RunningCluster> {
                 Client client = connect(cluster);
                 World world = World.of(cluster)) {
             Effects<String> accepted = world.effects("accepted");
+            // A check needs at least one cause, and a storm can refuse all later values.
+            assertThat(client.append("careful-0") && client.append("hasty-0")).isTrue();
+            accepted.add("careful-0");
             AtomicInteger numbers = new AtomicInteger();
             Optional<Throwable> found = Optional.empty();
             // Few kinds of faults can show this bug, so the later storms have only one such kind.
@@ -234,11 +237,13 @@ public abstract class SystemContract<C extends RunningCluster> {
                 }
                 Effects<String> ofTwin = world.effects("stored carefully " + seed);
                 Effects<String> ofBug = world.effects("stored hastily " + seed);
-                client.stored().forEach(value -> (value.startsWith("careful") ? ofTwin : ofBug).add(value));
+                Effects<String> hasty = world.effects("sent hastily " + seed);
+                List<String> stored = List.copyOf(client.stored());
+                stored.forEach(value -> (value.startsWith("careful") ? ofTwin : ofBug).add(value));
+                stored.stream().filter(value -> value.startsWith("hasty")).distinct().forEach(hasty::add);
 
                 ofTwin.check().happenedOnceFor(accepted);
-                found = Optional.ofNullable(
-                        catchThrowable(() -> ofBug.check().happenedOnceFor(world.effects("nothing"))));
+                found = Optional.ofNullable(catchThrowable(() -> ofBug.check().happenedOnceFor(hasty)));
             }
 
             assertThat(found.orElseThrow())

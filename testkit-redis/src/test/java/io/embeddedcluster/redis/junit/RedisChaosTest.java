@@ -56,7 +56,7 @@ class RedisChaosTest {
     private static void keepsKeys(World world, Storm storm, RedisCluster redis, RedisClient client) {
         Effects<String> confirmed = world.effects("confirmed");
         Effects<String> stored = world.effects("stored");
-        for (int number = 0; storm.lastsFor(2); number++) {
+        for (int number = 0; storm.lastsFor(2) || confirmed.count() == 0; number++) {
             try {
                 client.set("key-" + number, "");
                 confirmed.add("key-" + number);

@@ -7,16 +7,20 @@ import java.util.function.Supplier;
  *
  * @param name of its effect, as {@link RecordText} writes it
  * @param source its queue or list
- * @param contents causes with the same name and equal contents are copies of one another
- * @param isDue false if its sender got no confirmation, so that the effect may be missing
- * @param whyNever says what the history shows about a cause without an effect
- * @param whyTwice says what the history shows about a cause with several effects
+ * @param contents equal for causes that can be copies of one another
+ * @param origin if it has no confirmation, the effect may be missing
+ * @param whyNever says what the history shows about a cause without an effect; empty if it shows nothing
+ * @param whyTwice the same for a cause with several effects
  */
 public record Cause(
         String name,
         String source,
         Object contents,
-        long micros,
-        boolean isDue,
+        EqualMessages.Origin origin,
         Supplier<String> whyNever,
-        Supplier<String> whyTwice) {}
+        Supplier<String> whyTwice) {
+
+    long micros() {
+        return origin.micros();
+    }
+}

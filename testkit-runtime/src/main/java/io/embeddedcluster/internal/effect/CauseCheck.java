@@ -4,12 +4,14 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.history.RecordText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Compares the effects of one list with their causes. It judges only what has happened since the world began. Threading: one thread. */
 public final class CauseCheck {
@@ -20,7 +22,13 @@ public final class CauseCheck {
     /** The name of the anomaly of an effect that has happened too often. */
     public static final String DOUBLED = "doubled-effect";
 
+    private static final String UNMATCHED = "unmatched-effect";
+
     private final EffectQuery query;
+
+    /** Whether the test has named the causes, so that causes with one name are one piece of work. */
+    private final boolean areNamed;
+
     private final Map<String, List<Cause>> causes = new LinkedHashMap<>();
     private final Map<String, List<ReportedEffect>> effects = new LinkedHashMap<>();
 
@@ -29,8 +37,9 @@ public final class CauseCheck {
 
     private final List<Finding> findings = new ArrayList<>();
 
-    private CauseCheck(EffectQuery query, List<Cause> all, List<ReportedEffect> reported) {
+    private CauseCheck(EffectQuery query, boolean areNamed, List<Cause> all, List<ReportedEffect> reported) {
         this.query = query;
+        this.areNamed = areNamed;
         all.forEach(cause -> causes.computeIfAbsent(cause.name(), first -> new ArrayList<>(1))
                 .add(cause));
         for (ReportedEffect effect : reported) {
@@ -59,24 +68,42 @@ public final class CauseCheck {
                         effect.value(),
                         causeList,
                         causeList,
-                        effect.micros(),
-                        true,
-                        () -> "it was only " + causeList,
-                        () -> "it was " + causeList + ", which calls for one effect"))
+                        new EqualMessages.Origin(new Object(), causeList, effect.micros(), true, false),
+                        () -> "",
+                        () -> ""))
                 .toList();
-        return new CauseCheck(query, causes, reported).judge();
+        CauseCheck check = new CauseCheck(query, false, causes, reported);
+        if (causes.stream().noneMatch(cause -> cause.micros() >= query.sinceMicros())) {
+            check.withoutCauses("the list " + RecordText.quoted(causeList)
+                    + " is empty (expected: the name of a list with at least one effect)");
+        }
+        return check.judge();
     }
 
     /**
      * Compares effects with messages. If an effect has no message, the result is unknown.
      *
+     * @param areNamed whether the test has given the messages their names
      * @param causes oldest first
      * @param reported the effects of all lists, oldest first
      */
-    public static List<Finding> ofMessages(EffectQuery query, List<Cause> causes, List<ReportedEffect> reported) {
-        CauseCheck check = new CauseCheck(query, causes, reported);
+    public static List<Finding> ofMessages(
+            EffectQuery query, boolean areNamed, List<Cause> causes, List<ReportedEffect> reported) {
+        CauseCheck check = new CauseCheck(query, areNamed, causes, reported);
         check.effects.forEach(check::match);
+        if (check.effects.isEmpty() && causes.stream().noneMatch(cause -> cause.micros() >= query.sinceMicros())) {
+            check.withoutCauses("the history has no message that needs an effect (expected: at least one message)");
+        }
         return check.findings.isEmpty() ? check.judge() : check.findings;
+    }
+
+    private void withoutCauses(String reason) {
+        add(
+                UNMATCHED,
+                Finding.Status.UNKNOWN,
+                "the effects " + query.list() + " have no causes, because " + reason,
+                query.sinceMicros(),
+                query.nowMicros());
     }
 
     private void match(String name, List<ReportedEffect> same) {
@@ -96,7 +123,7 @@ public final class CauseCheck {
 
     private void unmatched(ReportedEffect effect, String reason) {
         add(
-                "unmatched-effect",
+                UNMATCHED,
                 Finding.Status.UNKNOWN,
                 had(effect.value()) + ", but " + reason,
                 effect.micros(),
@@ -108,60 +135,91 @@ public final class CauseCheck {
             order();
         } else {
             causes.keySet().forEach(this::missing);
+            effects.forEach(this::count);
         }
-        if (query.guarantee() == Guarantee.EXACTLY_ONCE) {
-            effects.forEach(this::doubled);
-        }
+        findings.sort(Comparator.comparing(Finding::status));
         return findings;
     }
 
     private void missing(String name) {
         present(name).stream()
-                .filter(cause -> cause.isDue() && !effects.containsKey(name))
+                .filter(cause -> cause.origin().isConfirmed() && !effects.containsKey(name))
                 .findFirst()
                 .ifPresent(cause -> add(
                         MISSING,
                         Finding.Status.BROKEN,
-                        RecordText.quoted(name) + " was never " + query.list() + ": "
-                                + cause.whyNever().get(),
+                        RecordText.quoted(name) + " was never " + query.list() + reason(cause.whyNever()),
                         cause.micros(),
                         query.nowMicros()));
     }
 
+    private static String reason(Supplier<String> why) {
+        String text = why.get();
+        return text.isEmpty() ? "" : ": " + text;
+    }
+
+    private EqualMessages<Cause> equal(String name) {
+        return areNamed
+                ? EqualMessages.asOne(present(name))
+                : EqualMessages.of(present(name), Cause::origin, query.faults());
+    }
+
     /** The first effect can belong to a cause of the same name that an earlier test has left. */
-    private void doubled(String name, List<ReportedEffect> same) {
+    private void count(String name, List<ReportedEffect> same) {
         List<Cause> present = present(name);
         boolean isOneLeft = !present.isEmpty()
                 && present.size() < causes.getOrDefault(name, List.of()).size()
                 && !earlierEffects.contains(name);
-        if (same.size() > (isOneLeft ? 2 : 1)) {
-            String times = same.size() == 2 ? " twice" : " " + same.size() + " times";
-            String reason =
-                    present.isEmpty() ? "" : ": " + present.get(0).whyTwice().get();
+        EqualMessages<Cause> equal = equal(name);
+        equal.shortage(same.size())
+                .ifPresent(shortage -> add(
+                        MISSING,
+                        Finding.Status.BROKEN,
+                        had(name) + shortage,
+                        present.get(0).micros(),
+                        query.nowMicros()));
+        if (query.guarantee() == Guarantee.EXACTLY_ONCE && equal.isExceededBy(same.size() - (isOneLeft ? 1 : 0))) {
             add(
                     DOUBLED,
                     Finding.Status.BROKEN,
-                    had(name) + times + reason,
+                    had(name) + " " + EqualMessages.times(same.size())
+                            + (present.isEmpty() ? "" : reason(present.get(0).whyTwice())),
                     same.get(0).micros(),
                     same.get(1).micros());
+        } else if (equal.isInDoubt(same.size(), query.guarantee())) {
+            unmatched(same.get(0), equal.doubt());
         }
     }
 
+    private record Work(Cause cause, ReportedEffect effect, EqualMessages<Cause> equal, int effectCount) {}
+
     private void order() {
+        List<Work> done = new ArrayList<>();
+        effects.forEach((name, same) -> {
+            EqualMessages<Cause> equal = equal(name);
+            List<Cause> own = equal.ofFirstEffects(same.size());
+            for (int index = 0; index < Math.min(own.size(), same.size()); index++) {
+                done.add(new Work(own.get(index), same.get(index), equal, same.size()));
+            }
+        });
+        done.sort(Comparator.comparingLong(work -> work.effect().micros()));
         Map<String, Cause> furthest = new HashMap<>();
-        effects.forEach((name, same) -> present(name).stream().findFirst().ifPresent(cause -> {
+        for (Work work : done) {
+            Cause cause = work.cause();
             Cause ahead = furthest.merge(
                     cause.source(), cause, (before, next) -> before.micros() > next.micros() ? before : next);
-            if (ahead.micros() > cause.micros()) {
+            if (ahead.micros() > cause.micros() && !work.equal().matches(work.effectCount())) {
+                unmatched(work.effect(), work.equal().doubt());
+            } else if (ahead.micros() > cause.micros()) {
                 add(
                         "reordered-effect",
                         Finding.Status.BROKEN,
-                        had(name) + " after " + RecordText.quoted(ahead.name()) + ", but it came first into "
+                        had(cause.name()) + " after " + RecordText.quoted(ahead.name()) + ", but it came first into "
                                 + cause.source(),
                         cause.micros(),
-                        same.get(0).micros());
+                        work.effect().micros());
             }
-        }));
+        }
     }
 
     /** {@return the causes of a name since the world began} */

@@ -76,7 +76,7 @@ public final class EffectLog implements AutoCloseable {
 
     /** As {@link #add}, for a caller that announces the effect itself. */
     public void addUnannounced(String list, Object work) {
-        String value = RecordText.of(Objects.requireNonNull(work, "effect").toString());
+        String value = RecordText.of(RecordText.ofEffect(Objects.requireNonNull(work, "effect")));
         stored.add(new ReportedEffect(Thread.currentThread().getName(), list, value, stored.tick()));
         counts.merge(list, 1L, Long::sum);
         Wakeups.raise();
@@ -147,6 +147,11 @@ public final class EffectLog implements AutoCloseable {
     /** {@return the checks that a test has asked for and has not run} */
     public UnusedChecks unusedChecks() {
         return unusedChecks;
+    }
+
+    /** Forgets the findings of all checks so far. */
+    public void forgetFindings() {
+        latestFindings.clear();
     }
 
     /** Forgets all effects and findings. */

@@ -157,7 +157,7 @@ public interface Engine extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Called between two tests. The cluster no longer reports the losses of data that it reports now. */
+    /** Called between two tests. The cluster no longer reports the losses of data and the findings that it reports now. */
     default void forgetEarlierTests() {}
 
     /** {@return random numbers that depend only on this seed and name} */

@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.Cause;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
@@ -13,6 +14,7 @@ import io.embeddedcluster.internal.queue.QueueEvent.Kind;
 import io.embeddedcluster.world.Message;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +44,11 @@ public final class QueueCheck implements MessageSources {
 
         /** {@return the ids of the messages in a queue; empty if no running node can tell} */
         Optional<Set<String>> storedIds(String queue);
+
+        /** {@return whether two sends with one id are copies of one message; false if the id is only the contents} */
+        default boolean hasIds() {
+            return false;
+        }
 
         /** {@return a name for the messages among which a sent message keeps its order} */
         default String laneOf(QueueEvent send) {
@@ -182,11 +189,20 @@ public final class QueueCheck implements MessageSources {
                                 RecordText.of(name),
                                 queues.laneOf(send),
                                 naming.isPresent() ? name : send.fields(),
-                                send.micros(),
-                                send.isSettled(),
+                                origin(send),
                                 () -> trace.fate(send),
                                 () -> trace.copies(send))))));
-        return CauseCheck.ofMessages(query, causes, effects);
+        causes.sort(Comparator.comparingLong(cause -> cause.origin().micros()));
+        return CauseCheck.ofMessages(query, naming.isPresent(), causes, effects);
+    }
+
+    private EqualMessages.Origin origin(QueueEvent send) {
+        return new EqualMessages.Origin(
+                queues.hasIds() ? List.of(send.queue(), send.id()) : new Object(),
+                List.of(send.queue(), send.client()),
+                send.micros(),
+                send.isSettled(),
+                send.group().equals(QueueEvent.MOVED));
     }
 
     /** A message that lacks the best field is named by its first field, so that the check leaves out no message. */

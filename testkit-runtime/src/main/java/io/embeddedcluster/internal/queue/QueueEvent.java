@@ -7,7 +7,7 @@ import java.util.Map;
  *
  * @param id tells the message from the others in its queue; if the queue has no ids, the contents. Empty for an event of the whole queue
  * @param fields the contents of a message that is sent, or the {@link #REASON} of a removal; otherwise empty
- * @param group the consumers that share the messages; empty if the queue has only one group. For a send, empty or its
+ * @param group the consumers that share the messages; empty if the queue has only one group. For a send, empty, {@link #MOVED} or its
  *     {@linkplain QueueCheck.Queues#laneOf lane}
  * @param answer what has become of the server's answer to the client
  */
@@ -23,6 +23,9 @@ public record QueueEvent(
 
     /** The field that says why a queue has removed a message, as the end of a sentence. */
     public static final String REASON = "reason";
+
+    /** The group of a send in which the server has moved a message from another queue. */
+    public static final String MOVED = "moved";
 
     /** The kind of a step. */
     public enum Kind {

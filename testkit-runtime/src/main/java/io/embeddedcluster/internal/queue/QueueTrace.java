@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.queue;
 
+import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.queue.QueueEvent.Answer;
 import io.embeddedcluster.internal.queue.QueueEvent.Kind;
 import java.util.ArrayList;
@@ -132,10 +133,6 @@ final class QueueTrace {
                 .filter(QueueEvent::isDelivery)
                 .distinct()
                 .count();
-        return "it came into " + queue + " " + times(copies.size()) + ", and was delivered " + times(deliveryCount);
-    }
-
-    private static String times(long count) {
-        return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+        return "it came into " + queue + " " + EqualMessages.times(copies.size()) + ", and was delivered " + EqualMessages.times(deliveryCount);
     }
 }

@@ -5,11 +5,13 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.CauseSearch;
+import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.EffectsCheck;
@@ -137,7 +139,7 @@ final class WorldEffects<T> implements Effects<T> {
 
         @Override
         public EffectsCheck<T> namedBy(Function<Message, Optional<T>> effectOf) {
-            return new Checks(Optional.of(message -> effectOf.apply(message).map(Object::toString)), markAsUsed);
+            return new Checks(Optional.of(message -> effectOf.apply(message).map(RecordText::ofEffect)), markAsUsed);
         }
 
         @Override
@@ -175,7 +177,7 @@ final class WorldEffects<T> implements Effects<T> {
             if (!(whole instanceof WorldEffects<?> other) || other.log != log) {
                 throw new IllegalArgumentException("causes: " + causes + " (expected: effects of the same world)");
             }
-            EffectQuery query = new EffectQuery(name, guarantee, beginMicros, clock.tick());
+            EffectQuery query = new EffectQuery(name, guarantee, beginMicros, clock.tick(), FaultTimes.of(timeline::entries));
             return result("the effects " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
         }
 
@@ -186,7 +188,7 @@ final class WorldEffects<T> implements Effects<T> {
             ClusterParts owner = ownerOf(sources);
             EventJournal ownersClock = owner.engine().journal();
             EffectQuery query =
-                    new EffectQuery(name, guarantee, ownersClock.microsFrom(clock, beginMicros), ownersClock.tick());
+                    new EffectQuery(name, guarantee, ownersClock.microsFrom(clock, beginMicros), ownersClock.tick(), new FaultTimes(timeline::entries, micros -> clock.microsFrom(ownersClock, micros)));
             return result(String.join(", ", sources), effects -> {
                 List<ReportedEffect> converted = effects.stream()
                         .map(effect -> effect.at(ownersClock.microsFrom(clock, effect.micros())))

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -60,6 +61,8 @@ public final class AdminTopics implements Topics {
 
     /** The topics that a broker has shown to the test. Another broker that lags must not hide them. */
     private final Set<String> expected = new ConcurrentSkipListSet<>();
+
+    private volatile Consumer<String> beforeDeletion = topicId -> {};
 
     /** Makes the view of a cluster. */
     public AdminTopics(Replicas replicas, BrokerAdmin admin) {
@@ -295,6 +298,9 @@ public final class AdminTopics implements Topics {
 
     @Override
     public void delete(String topic) {
+        describe(List.of(topic))
+                .values()
+                .forEach(known -> beforeDeletion.accept(known.topicId().toString()));
         admin.change(
                 "delete topic " + topic,
                 CHANGE_LIMIT,
@@ -302,6 +308,11 @@ public final class AdminTopics implements Topics {
         created.remove(topic);
         expected.remove(topic);
         await("no broker knows " + topic, () -> describe(List.of(topic)).isEmpty());
+    }
+
+    /** Passes the id of each topic to this listener before {@link #delete} deletes the topic. */
+    public void beforeDeletion(Consumer<String> listener) {
+        beforeDeletion = listener;
     }
 
     /** Deletes the topics that the test has created, and did not delete itself. */

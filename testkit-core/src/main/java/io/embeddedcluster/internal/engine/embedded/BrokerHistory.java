@@ -87,7 +87,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
     public List<Finding> findings() {
         HistorySetting.requireOn(recording.isOn());
         List<Finding> findings = new ArrayList<>(effects().findings());
-        findings.addAll(findingsOfClients());
+        findings.addAll(running.live().ofPresentTest(findingsOfClients()));
         findings.sort(Comparator.comparing(Finding::status));
         return findings;
     }
@@ -136,7 +136,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
                 (operations, shareGroups) -> evidence(operations, question.topics()::contains, gaps)
                         .filter(evidence -> gaps.isEmpty())
                         .map(evidence -> EffectCheck.of(
-                                question, evidence.withShareGroups(shareGroups), journal(), recording.tick()))
+                                question, evidence.withShareGroups(shareGroups).withTestBegin(running.live().testBeginMicros()), journal(), recording.tick()))
                         .orElseGet(() -> List.of(gaps.get(0))));
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.world.Message;
@@ -16,8 +17,9 @@ import java.util.function.Function;
  * @param list the name of the list
  * @param topics the topics whose records cause the effects
  * @param naming how a record names its effect; if empty, by its value or its key
+ * @param faults of the whole world
  */
-public record EffectQuestion(String list, List<String> topics, Guarantee guarantee, Optional<Naming> naming) {
+public record EffectQuestion(String list, List<String> topics, Guarantee guarantee, Optional<Naming> naming, FaultTimes faults) {
 
     /** Copies the list. */
     public EffectQuestion {
@@ -31,7 +33,8 @@ public record EffectQuestion(String list, List<String> topics, Guarantee guarant
                 query.list(),
                 topics,
                 query.guarantee(),
-                naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record))));
+                naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record))),
+                query.faults());
     }
 
     private static Message message(String topic, StoredRecord record) {

@@ -19,8 +19,10 @@ import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.engine.process.PauseSignals;
+import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.internal.judge.check.ClusterCheck;
+import io.embeddedcluster.internal.judge.promise.TopicDeletionAsked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +74,9 @@ final class RealKafkaEngine extends AdminEngine {
         this.capabilities = plan.isQuorumOutside() ? capabilitiesOnZooKeeper() : capabilitiesOnThisMachine();
         this.outsideQuorum = plan.quorumConnectString();
         this.servers = servers;
+        // The engine's own client bypasses the relays, which report the deletions of other clients.
+        topics().beforeDeletion(topicId ->
+                servers.ledger().topicDeletionAsked(new NodeName("cluster"), new TopicDeletionAsked(topicId)));
         this.controllers = new Controllers(admin());
         this.access = plan.access();
         this.trustStore = access.needsTls()

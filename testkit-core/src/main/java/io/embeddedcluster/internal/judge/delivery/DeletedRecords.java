@@ -1,10 +1,12 @@
 package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
+import io.embeddedcluster.internal.judge.operation.PartitionId;
 import io.embeddedcluster.internal.judge.operation.Produced;
 import io.embeddedcluster.internal.judge.operation.TransactionEnded;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The acknowledged records that retention or an administrator has deleted. They need their effects, but only the history still has them. */
+/** The acknowledged records that retention or an administrator has deleted, alone or with their topic. They need their effects, but only the history still has them. */
 final class DeletedRecords {
 
     /**
@@ -22,23 +24,29 @@ final class DeletedRecords {
      * @param fate {@code OPEN} if the history does not show how its transaction has ended
      * @param contents as in {@link InputRecord#contents}
      * @param mayBeReplaced whether compaction may have removed the record earlier; then the record needs no effect
+     * @param isWithTopic whether its whole topic was deleted
      */
-    record Deleted(Produced write, BatchFate fate, int contents, boolean mayBeReplaced) {
+    record Deleted(Produced write, BatchFate fate, int contents, boolean mayBeReplaced, boolean isWithTopic) {
 
         /** {@return what has happened to the record} */
         String story() {
             return "producer " + write.call().client() + " wrote it to " + write.partition() + " "
-                    + Story.at(write.call()) + ", and its offset was deleted by retention or by deleteRecords";
+                    + Story.at(write.call()) + (isWithTopic ? ", and the topic was deleted afterwards" : ", and its offset was deleted by retention or by deleteRecords");
         }
     }
 
     private final Map<String, List<Deleted>> byName = new LinkedHashMap<>();
     private final List<String> gaps = new ArrayList<>();
 
-    /** The names of the valid records that compaction may have removed. They need no effect, but they may have had one. */
-    private final Set<String> replaced = new HashSet<>();
+    /** The valid records that compaction may have removed, by their names. They need no effect, but they may have had one. */
+    private final Map<String, Set<Place>> replaced = new HashMap<>();
 
-    DeletedRecords(Evidence evidence, EffectNames names) {
+    private record Place(PartitionId partition, long offset) {}
+
+    DeletedRecords(Evidence evidence, EffectNames names, List<String> topics) {
+        for (Send send : evidence.sendsToFormerTopics(topics)) {
+            send.acknowledged().filter(write -> write.offset() != Produced.NOT_APPENDED).ifPresent(write -> add(write, Optional.empty(), evidence, names));
+        }
         for (LeaderLog log : evidence.logs()) {
             if (log.mayBeCompacted(0)) {
                 evidence.sends(log).stream()
@@ -46,13 +54,7 @@ final class DeletedRecords {
                         .filter(write -> write.offset() != Produced.NOT_APPENDED
                                 && log.mayBeCompacted(write.offset())
                                 && fate(write, evidence).isValid())
-                        .forEach(write -> write.batch()
-                                .records()
-                                .forEach(record -> names.of(
-                                                write.partition(),
-                                                write.batch().producer().id(),
-                                                record)
-                                        .ifPresent(replaced::add)));
+                        .forEach(write -> addReplaced(write, names));
             }
             if (log.isDeleted(0)) {
                 if (evidence.writes(log.partition()).stream().noneMatch(write -> write.offset() == 0)) {
@@ -65,12 +67,23 @@ final class DeletedRecords {
                         .filter(send -> send.stored().isEmpty())
                         .flatMap(send -> send.acknowledged().stream())
                         .filter(write -> write.offset() != Produced.NOT_APPENDED && log.isDeleted(write.offset()))
-                        .forEach(write -> add(write, log, evidence, names));
+                        .forEach(write -> add(write, Optional.of(log), evidence, names));
             }
         }
     }
 
-    private void add(Produced write, LeaderLog log, Evidence evidence, EffectNames names) {
+    private void addReplaced(Produced write, EffectNames names) {
+        long offset = write.offset();
+        for (LogRecord record : write.batch().records()) {
+            Place place = new Place(write.partition(), offset++);
+            names.of(write.partition(), write.batch().producer().id(), record)
+                    .ifPresent(name -> replaced.computeIfAbsent(name, first -> new HashSet<>())
+                            .add(place));
+        }
+    }
+
+    /** @param log empty if the topic was deleted */
+    private void add(Produced write, Optional<LeaderLog> log, Evidence evidence, EffectNames names) {
         List<LogRecord> records = write.batch().records();
         if (records.isEmpty()) {
             gaps.add("the history has not kept the contents of " + Story.of(write.batch())
@@ -79,7 +92,7 @@ final class DeletedRecords {
         }
         BatchFate fate = fate(write, evidence);
         for (LogRecord record : records) {
-            Deleted deleted = new Deleted(write, fate, record.checksum(), log.mayBeCompacted(write.offset()));
+            Deleted deleted = new Deleted(write, fate, record.checksum(), log.filter(present -> present.mayBeCompacted(write.offset())).isPresent(), log.isEmpty());
             names.of(write.partition(), write.batch().producer().id(), record)
                     .ifPresent(name -> byName.computeIfAbsent(name, first -> new ArrayList<>(1))
                             .add(deleted));
@@ -110,6 +123,15 @@ final class DeletedRecords {
     }
 
     boolean mayBeReplaced(String name) {
-        return replaced.contains(name);
+        return replaced.containsKey(name);
+    }
+
+    /** {@return whether compaction has removed a record with the name of these records} */
+    boolean hasReplacedOther(String name, List<InputRecord> kept) {
+        return !kept.isEmpty()
+                && !kept.stream()
+                        .map(record -> new Place(record.log().partition(), record.offset()))
+                        .toList()
+                        .containsAll(replaced.getOrDefault(name, Set.of()));
     }
 }

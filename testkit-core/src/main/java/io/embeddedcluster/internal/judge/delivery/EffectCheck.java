@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.effect.EqualMessages;
+import io.embeddedcluster.internal.effect.EqualMessages.Origin;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
@@ -13,12 +15,15 @@ import io.embeddedcluster.internal.judge.operation.Produced;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,6 +42,7 @@ public final class EffectCheck {
     private final Map<String, List<InputRecord>> records;
     private final Deliveries deliveries;
     private final DeletedRecords deleted;
+    private final RecordOrigins origins;
     private final Findings findings = new Findings();
 
     private EffectCheck(EffectQuestion question, Evidence evidence, long nowMicros) {
@@ -51,7 +57,8 @@ public final class EffectCheck {
         names = EffectNames.of(question, logs, effects.keySet());
         records = names.records();
         deliveries = new Deliveries(evidence);
-        deleted = new DeletedRecords(evidence, names);
+        deleted = new DeletedRecords(evidence, names, question.topics());
+        origins = new RecordOrigins(evidence);
     }
 
     /**
@@ -63,16 +70,35 @@ public final class EffectCheck {
             EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
         EffectCheck check = new EffectCheck(question, evidence, nowMicros);
         boolean areAllMatched = check.match();
+        check.requireCauses();
         if (question.guarantee() == Guarantee.IN_ORDER_PER_KEY) {
             check.order();
-        } else if (areAllMatched) { // otherwise the test may name the effects in another way than this check does
-            check.missing();
-            check.missingOfDeleted();
-        }
-        if (question.guarantee() == Guarantee.EXACTLY_ONCE) {
-            check.doubled();
+        } else {
+            if (areAllMatched) { // otherwise the test may name the effects in another way than this check does
+                check.missing();
+                check.missingOfDeleted();
+            }
+            check.effects.forEach(check::count);
         }
         return check.findings.explainedBy(journal);
+    }
+
+    private void requireCauses() {
+        boolean hasNoCause = records.isEmpty()
+                && deleted.byName().isEmpty()
+                && logs.stream().noneMatch(log -> log.mayBeGone(0))
+                && logs.stream().flatMap(log -> evidence.sends(log).stream()).noneMatch(Send::isMissing);
+        if (hasNoCause && effects.isEmpty()) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> Story.of(
+                            "",
+                            "",
+                            nowMicros,
+                            "the effects " + question.list() + " have no causes, because no record of "
+                                    + String.join(", ", question.topics())
+                                    + " needs an effect (expected: at least one record)"));
+        }
     }
 
     /** {@return whether each effect has a record} */
@@ -120,7 +146,7 @@ public final class EffectCheck {
                 .decidedBy(evidence.abortOf(record.log(), record.offset()));
     }
 
-    /** Copies of one record count as one. Only the test itself can say that records with different keys or values are one order. */
+    /** Only the test itself can say that records with different keys or values are one order. */
     private boolean isAmbiguous(String name) {
         if (question.naming().isPresent()
                 || recordsOf(name).size() + deleted.named(name).size() < 2) {
@@ -186,28 +212,60 @@ public final class EffectCheck {
                 .orElse("");
     }
 
-    private void doubled() {
-        effects.forEach((name, same) -> {
-            List<InputRecord> valid = recordsOf(name).stream()
-                    .filter(record -> record.fate().isValid())
-                    .toList();
-            if (same.size() < 2 || isAmbiguous(name)) {
-                return;
-            }
-            if (!valid.isEmpty()) {
-                findings.broken(FindingKind.DOUBLED_EFFECT, () -> doubled(same, valid));
-            } else {
-                validDeleted(name)
-                        .findFirst()
-                        .ifPresent(record -> findings.broken(
-                                FindingKind.DOUBLED_EFFECT,
-                                () -> Story.of(
-                                        record.write().partition(),
-                                        same.get(0).call(),
-                                        same.get(1).call(),
-                                        repeated(same) + "the reason is unknown, because the record was deleted")));
-            }
-        });
+    private List<InputRecord> valid(String name) {
+        return recordsOf(name).stream()
+                .filter(record -> record.fate().isValid())
+                .toList();
+    }
+
+    private <T> EqualMessages<T> equal(List<T> stored, Function<T, Origin> originOf) {
+        if (question.naming().isPresent() || stored.size() < 2) {
+            return EqualMessages.asOne(stored);
+        }
+        List<T> oldestFirst = stored.stream()
+                .sorted(Comparator.comparingLong(each -> originOf.apply(each).micros()))
+                .toList();
+        return EqualMessages.of(oldestFirst, originOf, question.faults());
+    }
+
+    /** Compares the number of the effects of one name with the number of their records. */
+    private void count(String name, List<Effect> same) {
+        List<InputRecord> valid = valid(name);
+        List<Deleted> gone = validDeleted(name).toList();
+        if (isAmbiguous(name) || (valid.isEmpty() && gone.isEmpty())) {
+            return;
+        }
+        List<Supplier<Origin>> stored = new ArrayList<>();
+        gone.forEach(record -> stored.add(() -> RecordOrigins.of(record)));
+        valid.forEach(record -> stored.add(() -> origins.of(record)));
+        EqualMessages<?> equal = equal(stored, Supplier::get);
+        equal.shortage(same.size())
+                .ifPresent(shortage -> findings.broken(
+                        FindingKind.MISSING_EFFECT, () -> Story.of("", "", nowMicros, had(same.get(0)) + shortage)));
+        if (question.guarantee() == Guarantee.EXACTLY_ONCE && equal.isExceededBy(same.size())) {
+            surplus(same, valid, gone);
+        } else if (equal.isInDoubt(same.size(), question.guarantee())) {
+            findings.unknown(FindingKind.UNMATCHED_EFFECT, () -> unmatched(same.get(0), equal.doubt()));
+        }
+    }
+
+    private void surplus(List<Effect> same, List<InputRecord> valid, List<Deleted> gone) {
+        Effect first = same.get(0);
+        if (question.naming().isEmpty() && deleted.hasReplacedOther(first.value(), valid)) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> unmatched(first, "compaction has removed a record with this name"));
+        } else if (valid.isEmpty()) {
+            findings.broken(
+                    FindingKind.DOUBLED_EFFECT,
+                    () -> Story.of(
+                            gone.get(0).write().partition(),
+                            first.call(),
+                            same.get(1).call(),
+                            repeated(same) + "the reason is unknown, because the record was deleted"));
+        } else {
+            findings.broken(FindingKind.DOUBLED_EFFECT, () -> doubled(same, valid));
+        }
     }
 
     private Story doubled(List<Effect> same, List<InputRecord> valid) {
@@ -310,53 +368,63 @@ public final class EffectCheck {
                                 .decidedBy(send.loss(attempt))));
     }
 
+    private record Done(InputRecord record, Effect effect, EqualMessages<InputRecord> equal, int effectCount) {}
+
     /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
     private void order() {
-        Map<List<Object>, Effect> furthest = new HashMap<>();
+        Map<List<Object>, Done> furthest = new HashMap<>();
+        for (Done done : firstEffectsOfKeys()) {
+            Done ahead = furthest.get(lane(done.record()));
+            if (ahead == null || ahead.record().offset() < done.record().offset()) {
+                furthest.put(lane(done.record()), done);
+            } else if (done.equal().matches(done.effectCount())) {
+                findings.broken(FindingKind.REORDERED_EFFECT, () -> reordered(done, ahead));
+            } else {
+                findings.unknown(
+                        FindingKind.UNMATCHED_EFFECT,
+                        () -> unmatched(done.effect(), done.equal().doubt()));
+            }
+        }
+    }
+
+    /** {@return the first effect of each record with a key, oldest first} */
+    private List<Done> firstEffectsOfKeys() {
+        List<Done> all = new ArrayList<>();
         effects.forEach((name, same) -> {
-            Effect effect = same.get(0);
-            List<InputRecord> valid = recordsOf(name).stream()
-                    .filter(record -> record.fate().isValid())
-                    .toList();
+            List<InputRecord> valid =
+                    valid(name).stream().filter(record -> record.key() != null).toList();
             if (isAmbiguous(name)) {
                 return;
             }
             if (valid.stream().map(EffectCheck::lane).distinct().count() > 1) {
                 findings.unknown(
                         FindingKind.UNMATCHED_EFFECT,
-                        () -> unmatched(effect, "records of several keys or partitions have this name"));
-            } else if (!valid.isEmpty()) {
-                InputRecord record = valid.get(0);
-                Effect ahead = furthest.get(lane(record));
-                if (ahead == null || firstValid(ahead).offset() < record.offset()) {
-                    furthest.put(lane(record), effect);
-                } else {
-                    findings.broken(FindingKind.REORDERED_EFFECT, () -> reordered(effect, record, ahead));
-                }
+                        () -> unmatched(same.get(0), "records of several keys or partitions have this name"));
+                return;
+            }
+            EqualMessages<InputRecord> equal = equal(valid, origins::of);
+            List<InputRecord> own = equal.ofFirstEffects(same.size());
+            for (int index = 0; index < Math.min(own.size(), same.size()); index++) {
+                all.add(new Done(own.get(index), same.get(index), equal, same.size()));
             }
         });
+        all.sort(Comparator.comparingLong(done -> done.effect().call().beginMicros()));
+        return all;
     }
 
     private static List<Object> lane(InputRecord record) {
-        return List.of(record.log().partition(), Optional.ofNullable(record.key()));
+        return List.of(record.log().partition(), Objects.requireNonNull(record.key()));
     }
 
-    private InputRecord firstValid(Effect effect) {
-        return recordsOf(effect.value()).stream()
-                .filter(record -> record.fate().isValid())
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private Story reordered(Effect late, InputRecord record, Effect ahead) {
-        InputRecord later = firstValid(ahead);
+    private Story reordered(Done late, Done ahead) {
         return story(
-                record,
-                ahead,
-                late,
-                had(late) + " " + Story.at(late.call()) + ", after " + RecordText.quoted(ahead.value())
-                        + ", but its record comes first (" + record + ", before offset " + later.offset() + "): "
-                        + deliveries.whyReordered(record, later, late));
+                late.record(),
+                ahead.effect(),
+                late.effect(),
+                had(late.effect()) + " " + Story.at(late.effect().call()) + ", after "
+                        + RecordText.quoted(ahead.effect().value()) + ", but its record comes first (" + late.record()
+                        + ", before offset " + ahead.record().offset() + "): "
+                        + deliveries.whyReordered(late.record(), ahead.record(), late.effect()));
     }
 
     private List<InputRecord> recordsOf(String name) {

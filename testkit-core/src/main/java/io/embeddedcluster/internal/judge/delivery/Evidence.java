@@ -37,6 +37,7 @@ public final class Evidence {
     private final Map<PartitionId, List<ShareReader>> shareReaders = new HashMap<>();
     private final boolean mayCoordinatorsHaveLost;
     private final boolean hasHistory;
+    private long testBeginMicros;
 
     /**
      * Sorts the operations.
@@ -90,6 +91,21 @@ public final class Evidence {
                                 resets.getOrDefault(key.group(), List.of()),
                                 Optional.ofNullable(known.get(key)))));
         return this;
+    }
+
+    /** Sets the time at which the present test began, and returns this evidence. */
+    public Evidence withTestBegin(long micros) {
+        testBeginMicros = micros;
+        return this;
+    }
+
+    /** {@return the sends of the present test to deleted topics with one of these names} The evidence must have all logs of the present topics. */
+    List<Send> sendsToFormerTopics(List<String> topics) {
+        return writes.keySet().stream()
+                .filter(partition -> topics.contains(partition.topic()) && !logs.containsKey(partition))
+                .flatMap(partition -> sends(LeaderLog.empty(partition)).stream())
+                .filter(send -> send.first().call().beginMicros() >= testBeginMicros)
+                .toList();
     }
 
     List<ShareReader> shareReaders(PartitionId partition) {

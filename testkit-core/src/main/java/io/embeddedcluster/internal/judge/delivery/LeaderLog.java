@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** The whole log of a partition's leader, read after the history. */
 public final class LeaderLog {
@@ -45,6 +46,10 @@ public final class LeaderLog {
         this.releasedEnd = Math.max(released.deletedBefore(), released.compactedBefore());
         this.uncleanEpochs = uncleanEpochs;
         fates = BatchFate.of(batches);
+    }
+
+    static LeaderLog empty(PartitionId partition) {
+        return new LeaderLog(partition, List.of(), 0, new ReleasedRecords(0, 0), new TreeSet<>());
     }
 
     PartitionId partition() {

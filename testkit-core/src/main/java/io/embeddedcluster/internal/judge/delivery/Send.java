@@ -29,7 +29,7 @@ final class Send {
             Contents contents =
                     new Contents(attempt.call().client(), attempt.batch().fingerprint());
             Send send = latest.get(contents);
-            if (send == null || !isRetry(send.last(), attempt)) {
+            if (send == null || !isRetry(send.last(), attempt, log)) {
                 send = new Send(log);
                 latest.put(contents, send);
                 sends.add(send);
@@ -42,9 +42,15 @@ final class Send {
     /**
      * An application may itself send the same records twice in one millisecond. A producer repeats a batch only after an error, or on a new
      * connection. A fault can deliver one request twice.
+     * A producer never repeats a batch in another transaction.
      */
-    private static boolean isRetry(Produced earlier, Produced later) {
+    private static boolean isRetry(Produced earlier, Produced later, LeaderLog log) {
         Call call = earlier.call();
+        if (earlier.batch().isKeptAndTransactional()
+                || (log.has(earlier) && log.batch(log.indexFrom(earlier.offset())).isTransactional())) {
+            return earlier.batch().producer().equals(later.batch().producer())
+                    && earlier.batch().baseSequence() == later.batch().baseSequence();
+        }
         if (earlier.batch().producer().isIdempotent()) {
             return earlier.batch().producer().id() == later.batch().producer().id()
                     && (earlier.batch().baseSequence() == later.batch().baseSequence() || !call.isOk());

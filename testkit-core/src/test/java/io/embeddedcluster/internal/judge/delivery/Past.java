@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
@@ -261,7 +262,7 @@ final class Past {
 
     List<Finding> findings(Guarantee guarantee) {
         return EffectCheck.of(
-                new EffectQuestion("shipped", List.of(ORDERS.topic()), guarantee, Optional.empty()),
+                new EffectQuestion("shipped", List.of(ORDERS.topic()), guarantee, Optional.empty(), FaultTimes.of(List::of)),
                 evidence(),
                 List.of(),
                 nowMicros);

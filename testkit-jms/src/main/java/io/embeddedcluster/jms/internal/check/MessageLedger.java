@@ -131,7 +131,7 @@ public final class MessageLedger {
                     destination,
                     copy.id,
                     fields,
-                    "",
+                    copy.isMoved ? QueueEvent.MOVED : "",
                     copy.sent.client(),
                     Answer.WAITING,
                     copy.sent.micros());

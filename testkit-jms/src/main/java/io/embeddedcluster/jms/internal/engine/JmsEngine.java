@@ -396,7 +396,7 @@ public final class JmsEngine extends LiveEngine {
     }
 
     @Override
-    public void forgetEarlierTests() {
+    protected void forgetLosses() {
         history.ledger.forget();
     }
 

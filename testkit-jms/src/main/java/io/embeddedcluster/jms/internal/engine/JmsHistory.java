@@ -113,6 +113,11 @@ final class JmsHistory implements History, MessageSources, QueueCheck.Queues, Au
     }
 
     @Override
+    public boolean hasIds() {
+        return true;
+    }
+
+    @Override
     public boolean has(String source) {
         return effects.has(source);
     }

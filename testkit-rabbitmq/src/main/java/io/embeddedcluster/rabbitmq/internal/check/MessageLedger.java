@@ -109,12 +109,15 @@ public final class MessageLedger implements MessageWatcher {
             storedCounts.merge(queue.name().label(), 1L, Long::sum);
         }
         if (log.isOn()) {
-            QueueEvent sent = event(
+            QueueEvent sent = new QueueEvent(
                     QueueEvent.Kind.SENT,
-                    queue,
-                    message,
+                    queue.name().label(),
+                    RecordText.of(message.content().body()),
+                    Map.of("body", RecordText.whole(message.content().body())),
+                    entry.publisher.id() == 0 ? QueueEvent.MOVED : "",
                     entry.publisher.client(),
-                    Map.of("body", RecordText.whole(message.content().body())));
+                    QueueEvent.Answer.SENT,
+                    log.tick());
             if (entry.publisher.asksForConfirm()) {
                 Key key = new Key(queue.id(), message.id());
                 unconfirmed.put(key, sent);

@@ -294,7 +294,7 @@ public final class NodesEngine extends RabbitEngine {
     }
 
     @Override
-    public void forgetEarlierTests() {
+    protected void forgetLosses() {
         history.ledger.forgetAllowedLosses();
     }
 

@@ -263,7 +263,7 @@ public final class RedisEngine extends ServersEngine {
     }
 
     @Override
-    public void forgetEarlierTests() {
+    protected void forgetLosses() {
         checker.forgetLosses();
     }
 

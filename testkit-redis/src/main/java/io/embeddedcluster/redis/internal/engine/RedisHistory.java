@@ -79,8 +79,8 @@ final class RedisHistory implements History {
         HistorySetting.requireOn(recording.isOn());
         return Stream.of(
                         live.effects().findings(),
-                        new RedisFindings(ledger, servers, live.journal()).after(earlierCounts),
-                        queues.findings())
+                        live.ofPresentTest(new RedisFindings(ledger, servers, live.journal()).after(earlierCounts)),
+                        live.ofPresentTest(queues.findings()))
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Finding::status))
                 .toList();

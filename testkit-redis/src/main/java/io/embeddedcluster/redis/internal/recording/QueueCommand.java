@@ -60,12 +60,12 @@ record QueueCommand(QueueRecording recording, Call call, Consumer<QueueEvent> ev
         List<Bytes> elements = call.argumentsFrom(2);
         if (!length.equals(Reply.of(0))) {
             String queue = queue(call.argument(1), length.equals(Reply.of(elements.size())));
-            elements.forEach(element -> sent(queue, element));
+            elements.forEach(element -> sent(queue, element, ""));
         }
     }
 
-    private void sent(String queue, Bytes element) {
-        send(queue, id(element), Map.of("value", RecordText.whole(element.toBuffer())));
+    private void sent(String queue, Bytes element, String group) {
+        send(queue, id(element), Map.of("value", RecordText.whole(element.toBuffer())), group);
     }
 
     private void popped(Bytes key, Reply element) {
@@ -85,7 +85,7 @@ record QueueCommand(QueueRecording recording, Call call, Consumer<QueueEvent> ev
                             .filter(list -> list.size() == 1)
                             .isPresent());
             tell(Kind.DELIVERED, from, id, "");
-            sent(to, element.bytes());
+            sent(to, element.bytes(), QueueEvent.MOVED);
             if (!recording.takeOrigin(from, id).equals(Optional.of(to))
                     && !from.equals(to)) { // else the element goes back
                 recording.moved(id, from, to);
@@ -117,7 +117,7 @@ record QueueCommand(QueueRecording recording, Call call, Consumer<QueueEvent> ev
                                 entry.fields(),
                                 (name, value) -> fields.put(
                                         RecordText.whole(name.toBuffer()), RecordText.whole(value.toBuffer())));
-                        send(queue, id.bytes().text(), fields);
+                        send(queue, id.bytes().text(), fields, "");
                     });
             if (hasWord("maxlen") || hasWord("minid")) {
                 changed(queue, false);
@@ -194,13 +194,13 @@ record QueueCommand(QueueRecording recording, Call call, Consumer<QueueEvent> ev
         return new QueueRecording.Place(call.client().database(), key);
     }
 
-    private void send(String queue, String id, Map<String, String> fields) {
+    private void send(String queue, String id, Map<String, String> fields, String group) {
         events.accept(new QueueEvent(
                 Kind.SENT,
                 queue,
                 id,
                 fields,
-                "",
+                group,
                 "",
                 QueueEvent.Answer.WAITING,
                 recording.log().tick()));

@@ -223,7 +223,7 @@ public final class RocketMqEngine extends LiveEngine {
     }
 
     @Override
-    public void forgetEarlierTests() {
+    protected void forgetLosses() {
         history.forgetMessages();
     }
 

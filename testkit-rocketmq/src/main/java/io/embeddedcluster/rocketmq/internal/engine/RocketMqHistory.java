@@ -150,6 +150,11 @@ final class RocketMqHistory implements History, MessageSources, QueueCheck.Queue
     }
 
     @Override
+    public boolean hasIds() {
+        return true;
+    }
+
+    @Override
     public boolean has(String source) {
         return names().contains(source);
     }

@@ -95,6 +95,15 @@ public abstract class LiveEngine implements Engine {
     }
 
     @Override
+    public final void forgetEarlierTests() {
+        live.beginTest();
+        forgetLosses();
+    }
+
+    /** Forgets the losses of data that the check of the cluster reports now. */
+    protected void forgetLosses() {}
+
+    @Override
     public final boolean isClosed() {
         return live.isClosed();
     }

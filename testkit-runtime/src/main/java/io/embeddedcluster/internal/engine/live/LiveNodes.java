@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.live;
 
+import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -49,6 +50,7 @@ public final class LiveNodes implements AutoCloseable {
 
     /** Exists from the first question on, because most tests have no effects. */
     private @Nullable EffectLog effects;
+    private volatile long testBeginMicros;
 
     /**
      * Begins without nodes.
@@ -260,5 +262,23 @@ public final class LiveNodes implements AutoCloseable {
             defects.stream().skip(1).forEach(failure::addSuppressed);
             throw failure;
         }
+    }
+
+    /** Notes that another test begins, and forgets the findings of earlier checks of effects. */
+    void beginTest() {
+        testBeginMicros = journal().tick();
+        effects().forgetFindings();
+    }
+
+    /** {@return when the present test began; 0 if no test has run before it} */
+    public long testBeginMicros() {
+        return testBeginMicros;
+    }
+
+    /** {@return the findings whose stories have not ended before the present test} */
+    public List<Finding> ofPresentTest(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.endMicros() >= testBeginMicros)
+                .toList();
     }
 }

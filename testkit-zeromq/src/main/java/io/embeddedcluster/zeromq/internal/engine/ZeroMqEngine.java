@@ -119,8 +119,8 @@ public final class ZeroMqEngine extends LiveEngine {
     }
 
     @Override
-    public void forgetEarlierTests() {
-        history.ledger().forget();
+    protected void forgetLosses() {
+        history.forgetLosses();
     }
 
     @Override

@@ -158,6 +158,12 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
         engine.effects().clear();
     }
 
+    /** Forgets the findings so far. */
+    public void forgetLosses() {
+        ledger.forget();
+        mishaps.clear();
+    }
+
     @Override
     public List<Operation> operations() {
         engine.requireOpen();

@@ -2,6 +2,8 @@ package io.embeddedcluster.parity.engine;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.Cluster;
+import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -84,5 +86,16 @@ class EffectsOnRealKafkaTest {
 
         // The effect is missing while the files still show the record, and the result is unknown afterwards.
         assertThatThrownBy(() -> packed.check().atLeastOnce("shortened")).hasMessageContaining(" of shortened-0");
+    }
+
+    @Test
+    void topicThatTheTestDeletesHasNotVanished(Cluster cluster, KafkaProducer<String, String> producer)
+            throws Exception {
+        cluster.createTopic(TopicSpec.of("passing", 1, 1));
+        producer.send(new ProducerRecord<>("passing", "coat")).get();
+
+        cluster.deleteTopic("passing");
+
+        cluster.check();
     }
 }

@@ -1,0 +1,57 @@
+package io.embeddedcluster.internal.effect;
+
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.journal.FaultEntries;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The times at which a test has disturbed its clusters or its application. It reads the journal at the first question. Threading: one thread. */
+public final class FaultTimes {
+
+    private static final long MICROS_PER_MILLI = 1_000;
+    private static final Set<String> KINDS = Set.of(
+            "fault", "fault-fired", "reset", "kill", "shutdown", "pause", "resume", "power-loss", "vanish", "wipe");
+
+    private record Span(long firstMillis, long lastMillis) {}
+
+    private final Supplier<List<JournalEntry>> journal;
+    private final LongUnaryOperator toJournalMicros;
+    private @Nullable List<Span> spans;
+
+    /** @param toJournalMicros converts the times of the questions to the clock of the journal */
+    public FaultTimes(Supplier<List<JournalEntry>> journal, LongUnaryOperator toJournalMicros) {
+        this.journal = journal;
+        this.toJournalMicros = toJournalMicros;
+    }
+
+    /** {@return the faults of a journal that has the clock of the questions} */
+    public static FaultTimes of(Supplier<List<JournalEntry>> journal) {
+        return new FaultTimes(journal, LongUnaryOperator.identity());
+    }
+
+    /** {@return whether a fault has come or has been in force between two times} */
+    boolean hasFault(long beginMicros, long endMicros) {
+        if (spans == null) {
+            spans = spans(journal.get());
+        }
+        long beginMillis = toJournalMicros.applyAsLong(beginMicros) / MICROS_PER_MILLI;
+        long endMillis = toJournalMicros.applyAsLong(endMicros) / MICROS_PER_MILLI;
+        return spans.stream().anyMatch(span -> span.firstMillis() <= endMillis && beginMillis <= span.lastMillis());
+    }
+
+    private static List<Span> spans(List<JournalEntry> entries) {
+        Map<Long, JournalEntry> heals = FaultEntries.heals(entries);
+        return entries.stream()
+                .filter(entry -> KINDS.contains(entry.kind())
+                        && !FaultEntries.PLAN.matcher(entry.detail()).lookingAt())
+                .map(entry -> {
+                    JournalEntry end = entry.kind().equals("fault") ? heals.get(entry.sequence()) : entry;
+                    return new Span(entry.clusterMillis(), end == null ? Long.MAX_VALUE : end.clusterMillis());
+                })
+                .toList();
+    }
+}
