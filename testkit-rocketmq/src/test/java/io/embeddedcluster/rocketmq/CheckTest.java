@@ -246,4 +246,38 @@ class CheckTest {
             }
         }
     }
+
+    @Test
+    void groupThatAsksForALaterOffsetSkipsTheEarlierMessages() {
+        try (RocketMqCluster rocket = one().start()) {
+            client(rocket).send("a coat");
+            client(rocket).send("a hat");
+
+            client(rocket).pull("orders", 1);
+            assertThat(rocket.history().findings())
+                    .singleElement()
+                    .hasToString("skipped-messages: message \"a coat\" of topic orders has not reached group shipping:"
+                            + " the group has asked for a later offset of the queue");
+
+            client(rocket).pull("orders", 0);
+            assertThat(rocket.history().findings()).map(Finding::name).doesNotContain("skipped-messages");
+        }
+    }
+
+    @Test
+    void equalMessagesOfTwoConnectionsLeaveTheResultUnknown() {
+        try (RocketMqCluster rocket = one().start();
+                World world = World.of(rocket)) {
+            Effects<String> switched = world.effects("switched");
+            client(rocket).send("ON");
+            client(rocket).send("OFF");
+            client(rocket).send("ON", 0, Map.of("UNIQ_KEY", "another id"));
+            List.of("ON", "OFF").forEach(switched::add);
+
+            assertThatThrownBy(() -> switched.check().atLeastOnce("orders"))
+                    .hasMessageContainingAll("unknown", "2 equal causes");
+            switched.add("ON");
+            switched.check().atLeastOnce("orders");
+        }
+    }
 }

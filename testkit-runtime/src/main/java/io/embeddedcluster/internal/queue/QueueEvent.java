@@ -39,6 +39,8 @@ public record QueueEvent(
         ACKNOWLEDGED,
         /** The queue has given up a message that no consumer has finished. */
         REMOVED,
+        /** The queue keeps a message, but one group does not finish it there. The {@link #REASON} is a whole clause. */
+        SKIPPED,
         /** The queue may have dropped earlier messages as its users wanted, for example because of a length limit. */
         DISCARDED,
         /** The server has lost the whole queue, for a {@link #REASON}. */

@@ -111,6 +111,9 @@ final class QueueTrace {
         if (event.kind() == Kind.REMOVED) {
             return queue + " no longer has it, because " + event.fields().get(QueueEvent.REASON);
         }
+        if (event.kind() == Kind.SKIPPED) {
+            return event.fields().getOrDefault(QueueEvent.REASON, "");
+        }
         if (event.answer() != Answer.SENT) {
             return queue + " gave it to " + consumer(event) + ", but the answer has not left the server";
         }

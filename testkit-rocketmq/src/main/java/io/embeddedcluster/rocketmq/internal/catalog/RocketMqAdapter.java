@@ -135,7 +135,7 @@ final class RocketMqAdapter extends SystemAdapter {
 
     @Override
     public List<String> factsOfUndoneWork() {
-        Stream<String> ofMessages = Stream.of(MessageLedger.LOST, MessageLedger.ABANDONED)
+        Stream<String> ofMessages = Stream.of(MessageLedger.LOST, MessageLedger.ABANDONED, MessageLedger.SKIPPED)
                 .flatMap(name -> findings(name).limit(1))
                 .map(Finding::story);
         Stream<String> ofRequests = engine.history().operations().stream()

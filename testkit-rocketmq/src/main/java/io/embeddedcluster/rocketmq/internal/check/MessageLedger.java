@@ -21,10 +21,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Remembers what the masters have accepted and answered, and compares it with their logs. Threading: any thread. */
 public final class MessageLedger implements ClusterObserver {
@@ -34,6 +36,9 @@ public final class MessageLedger implements ClusterObserver {
 
     /** The name of the finding for a transaction that no producer has decided. */
     public static final String ABANDONED = "abandoned-transaction";
+
+    /** The name of the finding for messages that a consumer group does not get. */
+    public static final String SKIPPED = "skipped-messages";
 
     static final String DUPLICATE = "duplicate-message";
     static final String REDELIVERED = "redelivered-message";
@@ -49,6 +54,7 @@ public final class MessageLedger implements ClusterObserver {
     private final Map<Write, List<Copy>> unreplicated = new HashMap<>();
     private final List<Losses.Election> elections = new ArrayList<>();
     private final Deliveries deliveries = new Deliveries();
+    private final Skips skips = new Skips();
     private final Set<MessageKey> rolledBack = new HashSet<>();
     private final Set<MessageKey> reportedLosses = new HashSet<>();
 
@@ -74,6 +80,8 @@ public final class MessageLedger implements ClusterObserver {
                     .forEach(stored -> deliveries
                             .note(layout.groupOf(node), delivery, stored)
                             .ifPresent(finding -> note(finding.getKey(), stored, finding.getValue())));
+        } else if (event instanceof BrokerEvent.Pulled pull) {
+            skips.note(layout.groupOf(node), pull);
         } else if (event instanceof BrokerEvent.TransactionEnded end) {
             noteEnd(node, end);
         } else if (event instanceof FailoverEvent.Acknowledged ack) {
@@ -133,15 +141,55 @@ public final class MessageLedger implements ClusterObserver {
     /**
      * Returns all findings, the broken promises first.
      *
-     * @param logs the messages of the master of each group; empty for a cluster in which a group has no master
+     * @param logs the messages of each master, by its group; empty for a cluster in which a group has no master
      * @param readMicros a time before the logs were read; later messages do not count
      */
-    public synchronized List<Finding> findings(Optional<List<StoredMessage>> logs, long readMicros) {
+    public synchronized List<Finding> findings(Optional<Map<String, List<StoredMessage>>> logs, long readMicros) {
         List<Finding> findings = new ArrayList<>();
-        logs.ifPresent(messages -> findings.addAll(compare(messages, readMicros)));
+        logs.ifPresent(all -> {
+            findings.addAll(compare(all.values().stream().flatMap(List::stream).toList(), readMicros));
+            findings.addAll(skipped(all, readMicros));
+        });
         findings.addAll(seen.values());
         findings.sort(Comparator.comparing(Finding::status));
         return findings;
+    }
+
+    private Stream<Skips.Skip> skips(Map<String, List<StoredMessage>> logs) {
+        return logs.entrySet().stream()
+                .flatMap(log -> log.getValue().stream().flatMap(stored -> skips.of(log.getKey(), stored).stream()))
+                .filter(skip -> copies.containsKey(MessageKey.of(skip.message())));
+    }
+
+    /** {@return one finding for each group, topic and reason} */
+    private List<Finding> skipped(Map<String, List<StoredMessage>> logs, long nowMicros) {
+        Map<List<String>, List<Skips.Skip>> alike = skips(logs)
+                .filter(skip -> !skip.isDivisionOfWork())
+                .collect(Collectors.groupingBy(
+                        skip -> List.of(skip.consumerGroup(), skip.message().message().topic(), skip.reason()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return alike.values().stream()
+                .map(same -> {
+                    Skips.Skip first = same.get(0);
+                    MessageKey key = MessageKey.of(first.message());
+                    String story = (same.size() == 1 ? "has" : "and " + (same.size() - 1) + " more have")
+                            + " not reached group " + first.consumerGroup() + ": " + first.reason();
+                    return Objects.requireNonNull(copies.get(key))
+                            .get(0)
+                            .finding(SKIPPED, Finding.Status.ALLOWED, key, story, nowMicros);
+                })
+                .toList();
+    }
+
+    /** Reports each skipped message to the steps, so that a check of effects can name the reason. */
+    public synchronized void reportSkips(Map<String, List<StoredMessage>> logs) {
+        skips(logs)
+                .forEach(skip -> steps.skip(
+                        skip.message().message().topic(),
+                        MessageKey.idOf(skip.message()),
+                        skip.consumerGroup(),
+                        "it has not reached group " + skip.consumerGroup() + ", because " + skip.reason()));
     }
 
     private List<Finding> compare(List<StoredMessage> logs, long readMicros) {
@@ -179,7 +227,7 @@ public final class MessageLedger implements ClusterObserver {
                         .thenComparing(copy -> copy.receipt != null));
         Losses.Loss loss = losses.explain(best);
         if (reportedLosses.add(key)) {
-            steps.remove(key.topic(), key.id(), "", loss.reason());
+            steps.remove(key.topic(), key.id(), loss.reason());
         }
         Finding.Status status = loss.breaksPromise() ? Finding.Status.BROKEN : Finding.Status.ALLOWED;
         return Optional.ofNullable(best.receipt)
@@ -231,5 +279,6 @@ public final class MessageLedger implements ClusterObserver {
         rolledBack.clear();
         reportedLosses.clear();
         deliveries.clear();
+        skips.forgetGroups();
     }
 }

@@ -111,11 +111,11 @@ public final class QueueSteps implements ClusterObserver {
         uncommitted.forEach((lane, deliveries) -> deliveries
                 .values()
                 .removeIf(each -> each.id().equals(id) && each.group().equals(group)));
-        remove(
+        skip(
                 stored.message().property(MessageProperties.RETRY_TOPIC),
                 id,
                 group,
-                "a consumer has failed on it, and has moved it to " + topic);
+                "a consumer of group " + group + " has sent it back, and the broker has put it into " + topic);
     }
 
     private QueueEvent sent(NodeName master, StoredMessage stored, String client, Answer answer) {
@@ -176,9 +176,16 @@ public final class QueueSteps implements ClusterObserver {
                 new Lane(consumerGroup, layout.groupOf(master), queue), first -> new TreeMap<>());
     }
 
-    /** @param group empty if the message is gone for all consumer groups */
-    void remove(String topic, String id, String group, String reason) {
+    void remove(String topic, String id, String reason) {
+        add(Kind.REMOVED, topic, id, "", reason);
+    }
+
+    void skip(String topic, String id, String group, String story) {
+        add(Kind.SKIPPED, topic, id, group, story);
+    }
+
+    private void add(Kind kind, String topic, String id, String group, String reason) {
         log.add(new QueueEvent(
-                Kind.REMOVED, topic, id, Map.of(QueueEvent.REASON, reason), group, "", Answer.UNASKED, log.tick()));
+                kind, topic, id, Map.of(QueueEvent.REASON, reason), group, "", Answer.UNASKED, log.tick()));
     }
 }

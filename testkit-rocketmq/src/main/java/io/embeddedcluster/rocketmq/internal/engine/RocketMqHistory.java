@@ -25,6 +25,7 @@ import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.world.Message;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,12 +105,18 @@ final class RocketMqHistory implements History, MessageSources, QueueCheck.Queue
     /** @param waitsForMasters false for the report of a failed test, which must not wait */
     private List<Finding> compare(boolean waitsForMasters) {
         long readMicros = engine.journal().tick();
-        Function<BrokerNode, List<StoredMessage>> log =
-                node -> node.broker().store().messages();
-        Optional<List<List<StoredMessage>>> logs =
-                waitsForMasters ? Optional.of(engine.awaitMasters(log)) : engine.askMasters(log);
-        return ledger.findings(
-                logs.map(all -> all.stream().flatMap(List::stream).toList()), readMicros);
+        return ledger.findings(logs(waitsForMasters), readMicros);
+    }
+
+    private Optional<Map<String, List<StoredMessage>>> logs(boolean waitsForMasters) {
+        Function<BrokerNode, Map.Entry<String, List<StoredMessage>>> log =
+                node -> Map.entry(node.broker().group(), node.broker().store().messages());
+        return (waitsForMasters ? Optional.of(engine.awaitMasters(log)) : engine.askMasters(log))
+                .map(all -> {
+                    Map<String, List<StoredMessage>> byGroup = new LinkedHashMap<>();
+                    all.forEach(each -> byGroup.put(each.getKey(), each.getValue()));
+                    return byGroup;
+                });
     }
 
     private Stream<Finding> withCauses(List<Finding> findings) {
@@ -166,6 +173,7 @@ final class RocketMqHistory implements History, MessageSources, QueueCheck.Queue
             Optional<Function<Message, Optional<String>>> naming,
             List<ReportedEffect> reported) {
         compare(false); // writes the causes of losses into the events
+        logs(false).ifPresent(ledger::reportSkips);
         return new QueueCheck(events, this).check(query, sources, naming, reported);
     }
 

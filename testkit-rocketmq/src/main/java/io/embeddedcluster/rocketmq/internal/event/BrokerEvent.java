@@ -1,8 +1,10 @@
 package io.embeddedcluster.rocketmq.internal.event;
 
 import io.embeddedcluster.internal.observer.ClusterEvent;
+import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import java.util.List;
+import java.util.SortedSet;
 
 /** Something that a broker has done with messages. */
 public sealed interface BrokerEvent extends ClusterEvent {
@@ -24,6 +26,24 @@ public sealed interface BrokerEvent extends ClusterEvent {
 
     /** The answer to a pull has passed the edge with these messages, and leaves the node. */
     record Delivered(String client, String consumerGroup, List<StoredMessage> messages) implements BrokerEvent {}
+
+    /**
+     * A master has begun to serve a pull, or has looked for its messages.
+     *
+     * @param offset the first queue offset that the consumer asks for
+     * @param taken the queue offsets of the messages that the consumer gets and wants
+     * @param filtered those of the messages that the broker or the consumer drops because of their tags
+     * @param expressions the tags to which the members of the group subscribe
+     */
+    record Pulled(
+            String consumerGroup,
+            QueueName queue,
+            long offset,
+            List<Long> taken,
+            List<Long> filtered,
+            SortedSet<String> expressions,
+            boolean hasMemberWithoutTopic)
+            implements BrokerEvent {}
 
     /** The broker has ended a transaction. A producer can end one transaction more than once. */
     record TransactionEnded(StoredMessage half, Outcome outcome) implements BrokerEvent {}

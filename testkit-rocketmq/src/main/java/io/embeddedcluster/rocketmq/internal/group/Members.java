@@ -74,6 +74,11 @@ public final class Members {
         return Collections.unmodifiableMap(find(group).subscriptions);
     }
 
+    /** {@return what each member of the group has asked for in its last heartbeat} */
+    public Map<Client, List<Subscription>> subscriptionsOfMembers(String group) {
+        return Collections.unmodifiableMap(find(group).ofMembers);
+    }
+
     /** {@return whether each member of the group reads all messages} */
     public boolean isBroadcasting(String group) {
         return find(group).isBroadcasting;
@@ -128,6 +133,7 @@ public final class Members {
         boolean isBroadcasting = consumer.string("messageModel", "").equals("BROADCASTING");
         ConsumerGroup group = consumers.computeIfAbsent(name, ConsumerGroup::new);
         group.isBroadcasting = isBroadcasting;
+        group.ofMembers.put(client, wanted);
         boolean isNew = group.clients.add(client);
         if (isNew) {
             record("consumer-joined", name, client);
@@ -140,6 +146,7 @@ public final class Members {
     void removeConsumer(String name, Client client) {
         ConsumerGroup group = find(name);
         if (group.clients.remove(client)) {
+            group.ofMembers.remove(client);
             record("consumer-left", name, client);
             group.askToRebalance();
             consumers.values().removeIf(any -> any.clients.isEmpty());
@@ -155,6 +162,7 @@ public final class Members {
         private final String name;
         private final Set<Client> clients = new LinkedHashSet<>();
         private final SortedMap<String, Subscription> subscriptions = new TreeMap<>();
+        private final Map<Client, List<Subscription>> ofMembers = new LinkedHashMap<>();
         private boolean isBroadcasting;
         private int guestCount;
 

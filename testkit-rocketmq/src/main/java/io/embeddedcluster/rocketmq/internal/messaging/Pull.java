@@ -2,8 +2,11 @@ package io.embeddedcluster.rocketmq.internal.messaging;
 
 import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.connection.Client;
 import io.embeddedcluster.rocketmq.internal.connection.Exchange;
 import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
+import io.embeddedcluster.rocketmq.internal.group.Members;
+import io.embeddedcluster.rocketmq.internal.group.Subscription;
 import io.embeddedcluster.rocketmq.internal.store.MessageProperties;
 import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
@@ -13,14 +16,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * What a consumer asks of one queue.
  *
- * @param wantsTag whether the group wants a tag with this hash code. The client compares the tags themselves
+ * @param filter by which the broker selects the messages
  */
-record Pull(Exchange exchange, String group, QueueName queue, long offset, int mostMessages, IntPredicate wantsTag) {
+record Pull(Exchange exchange, String group, QueueName queue, long offset, int mostMessages, TagFilter filter, Members members) {
 
     private static final int MOST_MESSAGES = 32;
     private static final int MOST_BYTES = 256 << 10;
@@ -65,12 +71,13 @@ record Pull(Exchange exchange, String group, QueueName queue, long offset, int m
             if (!found.isEmpty() && sizeBytes + record.remaining() > MOST_BYTES) {
                 break;
             }
-            if (wantsTag.test(stored.message().property(MessageProperties.TAG).hashCode())) {
+            if (filter.passesBroker(tag(stored))) {
                 found.add(stored);
                 records.add(record);
                 sizeBytes += record.remaining();
             }
         }
+        report(broker, next, found);
         if (found.isEmpty()) {
             answer(ResponseCode.PULL_RETRY_IMMEDIATELY, "NO_MATCHED_MESSAGE", next, maxOffset, records);
         } else {
@@ -78,6 +85,37 @@ record Pull(Exchange exchange, String group, QueueName queue, long offset, int m
                     broker.tell(new BrokerEvent.Delivered(exchange.client().address(), group, found)));
             answer(ResponseCode.SUCCESS, "FOUND", next, maxOffset, records);
         }
+    }
+
+    private static String tag(StoredMessage stored) {
+        return stored.message().property(MessageProperties.TAG);
+    }
+
+    /** Reports which messages before an offset the consumer gets. The client filters the found messages again, by its own subscription. */
+    void report(Broker broker, long endOffset, List<StoredMessage> found) {
+        Map<Client, TagFilter> filters = new LinkedHashMap<>();
+        Map<Client, List<Subscription>> subscriptions = members.subscriptionsOfMembers(group);
+        subscriptions.forEach((member, all) -> all.stream()
+                .filter(subscription -> subscription.topic().equals(queue.topic()))
+                .forEach(subscription -> filters.put(member, TagFilter.of(subscription.expression()))));
+        TagFilter own = filters.getOrDefault(exchange.client(), filter);
+        List<Long> taken = found.stream()
+                .filter(stored -> own.passesClient(tag(stored)))
+                .map(StoredMessage::queueOffset)
+                .toList();
+        broker.tell(new BrokerEvent.Pulled(
+                group,
+                queue,
+                offset,
+                taken,
+                LongStream.range(offset, endOffset)
+                        .boxed()
+                        .filter(each -> !taken.contains(each))
+                        .toList(),
+                Stream.concat(Stream.of(filter), filters.values().stream())
+                        .map(TagFilter::toString)
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                !filters.isEmpty() && filters.size() < subscriptions.size()));
     }
 
     private void answer(ResponseCode code, String status, long nextOffset, long maxOffset, List<ByteBuffer> records) {

@@ -10,10 +10,6 @@ import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
-import java.util.Arrays;
-import java.util.Set;
-import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 
 /** Decides whether a group may pull, and with which filter. Each method throws {@link RequestException} to refuse the pull. */
 record PullRules(Broker broker, Groups groups, Exchange exchange, String group) {
@@ -63,7 +59,7 @@ record PullRules(Broker broker, Groups groups, Exchange exchange, String group) 
                 Frame.response(ResponseCode.NO_PERMISSION).withRemark(remark).with("forbiddenType", type));
     }
 
-    IntPredicate tagFilter(String topic) {
+    TagFilter tagFilter(String topic) {
         Frame request = exchange.request();
         Subscription subscription = hasOwnSubscription()
                 ? new Subscription(topic, request.field("expressionType", ""), request.field("subscription", ""), 0)
@@ -73,19 +69,12 @@ record PullRules(Broker broker, Groups groups, Exchange exchange, String group) 
                     ResponseCode.SYSTEM_ERROR,
                     "The broker does not support consumer to filter message by " + subscription.type());
         }
-        if (subscription.expression().isEmpty() || subscription.expression().equals("*")) {
-            return any -> true;
-        }
-        Set<Integer> codes = Arrays.stream(subscription.expression().split("\\|\\|"))
-                .map(String::trim)
-                .filter(tag -> !tag.isEmpty())
-                .map(String::hashCode)
-                .collect(Collectors.toSet());
-        if (subscription.expression().replace("||", "").isEmpty()) {
+        if (!subscription.expression().isEmpty()
+                && subscription.expression().replace("||", "").isEmpty()) {
             throw new RequestException(
                     ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");
         }
-        return codes::contains;
+        return TagFilter.of(subscription.expression());
     }
 
     private boolean hasOwnSubscription() {

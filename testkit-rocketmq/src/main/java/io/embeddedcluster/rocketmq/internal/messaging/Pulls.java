@@ -8,6 +8,7 @@ import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -49,7 +50,11 @@ final class Pulls {
                 queue,
                 request.longField("queueOffset"),
                 request.intField("maxMsgNums"),
-                rules.tagFilter(queue.topic()));
+                rules.tagFilter(queue.topic()),
+                groups.members());
+        if (pull.offset() <= broker.maxOffset(queue)) {
+            pull.report(broker, pull.offset(), List.of());
+        }
         if ((flags & COMMITS_OFFSET) != 0) {
             groups.offsets().commit(group, queue, request.longField("commitOffset"));
         }
