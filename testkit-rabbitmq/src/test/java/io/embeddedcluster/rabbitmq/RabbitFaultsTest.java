@@ -17,6 +17,7 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.rabbitmq.junit.RabbitScope;
@@ -250,5 +251,24 @@ class RabbitFaultsTest {
 
         switched.add("ON");
         switched.check().happenedOnceFor("orders");
+    }
+
+    @Test
+    void reasonsFollowARejectedMessageAndAnUnacknowledgedMessage(RabbitCluster rabbit, World world, Channel channel)
+            throws Exception {
+        Effects<String> shipped = world.effects("shipped");
+        channel.queueDeclare(
+                "parcels", true, false, false, Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", "local"));
+        assertThat(confirmed(channel, "parcels", "poison", "a hat")).isTrue();
+        channel.basicReject(channel.basicGet("parcels", false).getEnvelope().getDeliveryTag(), false);
+        channel.basicGet("parcels", false);
+        rabbit.await().until("the dead letter has come", () -> !rabbit.messages("local").isEmpty());
+
+        assertThatThrownBy(() -> shipped.check().atLeastOnce("parcels"))
+                .hasMessageContaining("because a consumer has rejected it; an equal message then came into local");
+        assertThat(ClusterParts.of(rabbit).adapter().factsOfUndoneWork())
+                .containsExactly(
+                        "consumers have rejected messages of queue parcels with requeue=false once",
+                        "queue parcels has delivered message \"a hat\", and has no acknowledgement of it");
     }
 }

@@ -145,6 +145,7 @@ public final class CauseCheck {
         present(name).stream()
                 .filter(cause -> cause.origin().isConfirmed() && !effects.containsKey(name))
                 .findFirst()
+                .filter(cause -> findings.size() < CheckResult.MAX_ANOMALIES) // a reason can read all events
                 .ifPresent(cause -> add(
                         MISSING,
                         Finding.Status.BROKEN,

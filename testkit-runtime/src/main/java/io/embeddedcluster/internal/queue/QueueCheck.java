@@ -65,23 +65,31 @@ public final class QueueCheck implements MessageSources {
         this.queues = queues;
     }
 
+    /** The events of all queues, and the traces of some queues. */
+    private record Reading(List<QueueEvent> events, List<QueueTrace> traces) {}
+
     /** Reads the queues before the events. Otherwise a message that a consumer takes in between would look lost. */
-    private List<QueueTrace> traces(Collection<String> names) {
+    private Reading read(Collection<String> names) {
         long readMicros = log.tick();
         Map<String, Optional<Set<String>>> stored = new TreeMap<>();
         names.forEach(name -> stored.put(name, queues.storedIds(name)));
-        Map<String, List<QueueEvent>> events =
-                log.operations().stream().collect(Collectors.groupingBy(QueueEvent::queue));
-        return stored.entrySet().stream()
-                .map(queue -> new QueueTrace(
-                        queue.getKey(), events.getOrDefault(queue.getKey(), List.of()), queue.getValue(), readMicros))
-                .toList();
+        List<QueueEvent> all = log.operations();
+        Map<String, List<QueueEvent>> events = all.stream().collect(Collectors.groupingBy(QueueEvent::queue));
+        return new Reading(
+                all,
+                stored.entrySet().stream()
+                        .map(queue -> new QueueTrace(
+                                queue.getKey(),
+                                events.getOrDefault(queue.getKey(), List.of()),
+                                queue.getValue(),
+                                readMicros))
+                        .toList());
     }
 
     /** {@return what the application must cope with in all queues, as allowed findings} */
     public List<Finding> findings() {
         try {
-            return traces(queues.names()).stream()
+            return read(queues.names()).traces().stream()
                     .flatMap(trace -> Stream.of(
                                     lost(trace), lostDeliveries(trace), duplicates(trace), redeliveries(trace))
                             .flatMap(kind -> kind.limit(MAX_OF_A_QUEUE)))
@@ -180,7 +188,8 @@ public final class QueueCheck implements MessageSources {
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
             List<ReportedEffect> effects) {
-        List<QueueTrace> traces = traces(sources);
+        Reading reading = read(sources);
+        List<QueueTrace> traces = reading.traces();
         Function<Message, Optional<String>> nameOf = naming.orElseGet(() -> byBestField(traces, query.list(), effects));
         List<Cause> causes = new ArrayList<>();
         traces.forEach(trace -> trace.sends()
@@ -190,7 +199,7 @@ public final class QueueCheck implements MessageSources {
                                 queues.laneOf(send),
                                 naming.isPresent() ? name : send.fields(),
                                 origin(send),
-                                () -> trace.fate(send),
+                                () -> trace.fate(send) + trace.forward(send, reading.events()),
                                 () -> trace.copies(send))))));
         causes.sort(Comparator.comparingLong(cause -> cause.origin().micros()));
         return CauseCheck.ofMessages(query, naming.isPresent(), causes, effects);

@@ -94,14 +94,32 @@ final class QueueTrace {
             return lastOfGroup.values().stream().map(this::step).collect(Collectors.joining("; "));
         }
         if (isGone(send)) {
-            return queue + " has confirmed it, but no longer has it"
+            return queue + (send.answer() == Answer.SENT ? " has confirmed it, but" : "") + " no longer has it"
                     + vanishings.stream()
                             .filter(loss -> loss.micros() > send.micros())
                             .findFirst()
                             .map(loss -> "; " + loss.fields().get(QueueEvent.REASON))
-                            .orElse(isLost(send) ? "" : "; a command or an expiry may have removed it");
+                            .orElse("");
         }
         return "no client has taken it from " + queue;
+    }
+
+    /**
+     * Returns where an equal message has gone after the first step of a message, as the end of its fate. A dead letter can have more fields.
+     *
+     * @param all the events of all queues
+     */
+    String forward(QueueEvent send, List<QueueEvent> all) {
+        long stepMicros = laterSteps(send).mapToLong(QueueEvent::micros).min().orElse(Long.MAX_VALUE);
+        return all.stream()
+                .filter(other -> other.kind() == Kind.SENT && !other.queue().equals(queue))
+                .filter(other ->
+                        other.micros() > (other.group().equals(QueueEvent.MOVED) ? send.micros() : stepMicros))
+                .filter(other ->
+                        other.fields().entrySet().containsAll(send.fields().entrySet()))
+                .reduce((earlier, later) -> later)
+                .map(other -> "; an equal message then came into " + other.queue())
+                .orElse("");
     }
 
     private String step(QueueEvent event) {

@@ -43,6 +43,7 @@ public final class EffectCheck {
     private final Deliveries deliveries;
     private final DeletedRecords deleted;
     private final RecordOrigins origins;
+    private final Forwards forwards;
     private final Findings findings = new Findings();
 
     private EffectCheck(EffectQuestion question, Evidence evidence, long nowMicros) {
@@ -59,6 +60,7 @@ public final class EffectCheck {
         deliveries = new Deliveries(evidence);
         deleted = new DeletedRecords(evidence, names, question.topics());
         origins = new RecordOrigins(evidence);
+        forwards = new Forwards(evidence);
     }
 
     /**
@@ -329,7 +331,7 @@ public final class EffectCheck {
 
     private Story missing(String name, InputRecord record) {
         Reason reason = deliveries.whyNever(record, this::work);
-        return reason.addTo(Story.of(record.log().partition().toString(), "", nowMicros, never(name) + reason.text()));
+        return reason.addTo(Story.of(record.log().partition().toString(), "", nowMicros, never(name) + reason.text() + forwards.of(record)));
     }
 
     private List<Deliveries.Work> work(PartitionId partition) {

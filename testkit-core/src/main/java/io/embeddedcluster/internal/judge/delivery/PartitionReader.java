@@ -99,7 +99,7 @@ record PartitionReader(String name, String group, List<Tenure> tenures, List<Fet
         if (attempt.isEmpty()) {
             return Reason.of(
                     fetched + ", and " + name
-                            + " has not committed it since; the consumer may be stuck, or still at work",
+                            + " has not committed it since",
                     fetch.call());
         }
         String end = last.filter(commits::hasTakenEffect).isPresent() ? "; so " + name + " never gets it again" : "";

@@ -98,7 +98,7 @@ record ShareReader(
         return state.flatMap(known -> known.rangeOf(offset))
                         .filter(range -> range.holder().equals(last.member().id()))
                         .isPresent()
-                ? "; the consumer still holds it, and may be stuck or at work"
+                ? "; the consumer still holds it"
                 : "; no consumer has got it since";
     }
 

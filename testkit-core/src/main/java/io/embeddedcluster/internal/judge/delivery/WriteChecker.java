@@ -81,7 +81,7 @@ final class WriteChecker {
         String what = left.size() < records.size() ? Story.of(left.get(0)) : Story.of(last.batch());
         String attempts = send.attemptCount() == 1 ? "" : ", after " + send.attemptCount() + " attempts";
         String end = resends.knowsAllAfter(send)
-                ? ", and the producer has not sent it again; only the result of send() shows this error"
+                ? ", and the producer has not sent it again"
                 : "; the history does not show whether the application has sent its records again";
         findings.allowed(
                 FindingKind.ABANDONED_WRITE,

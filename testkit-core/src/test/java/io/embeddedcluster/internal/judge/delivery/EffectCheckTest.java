@@ -12,7 +12,10 @@ import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.judge.operation.Assigned;
 import io.embeddedcluster.internal.judge.operation.Committed;
 import io.embeddedcluster.internal.judge.operation.Member;
+import io.embeddedcluster.internal.judge.operation.PartitionId;
+import io.embeddedcluster.internal.judge.operation.Produced;
 import io.embeddedcluster.internal.judge.operation.ProducerEpoch;
+import io.embeddedcluster.internal.judge.operation.SentBatch;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import java.util.List;
 import org.assertj.core.api.AbstractStringAssert;
@@ -68,12 +71,21 @@ class EffectCheckTest {
         only(orders("1").findings(AT_LEAST_ONCE))
                 .startsWith("BROKEN missing-effect: \"1\" was never shipped: no consumer has fetched");
         only(orders("1").takeOver("a", 1, -1).fetch("a", 0, 1).findings(AT_LEAST_ONCE))
-                .contains("still at work");
+                .endsWith("group shipping has not committed it since");
         only(orders("1").takeOver("a", 1, -1).fetch("a", 0, 1).commit("a", 1).findings(EXACTLY_ONCE))
                 .contains("committed offset 1", "never gets it again");
         only(orders("1").takeOver("a", 1, -1).fetch("a", 1, 1).findings(EXACTLY_ONCE))
                 .contains("auto.offset.reset=latest");
         assertThat(orders("1").findings(IN_ORDER_PER_KEY)).isEmpty();
+    }
+
+    @Test
+    void aMissingEffectNamesTheTopicToWhichItsValueHasGone() {
+        Past past = orders("1").takeOver("a", 1, -1).fetch("a", 0, 1);
+        PartitionId dead = new PartitionId("orders-dlt", Past.ORDERS.topicId(), 0);
+        past.add(new Produced(past.ok("recoverer"), dead, SentBatch.of(batch("1").build()), Produced.ACKS_ALL, 0, 0));
+
+        only(past.findings(AT_LEAST_ONCE)).contains("; producer recoverer wrote the same value to orders-dlt-0 at ");
     }
 
     private static Past audited(Past past) {

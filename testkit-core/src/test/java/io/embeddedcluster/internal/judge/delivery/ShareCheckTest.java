@@ -77,7 +77,7 @@ class ShareCheckTest {
 
         assertThat(effects())
                 .containsExactly(NEVER + X_ACQUIRED
-                        + "has not acknowledged it; the consumer still holds it, and may be stuck or at work");
+                        + "has not acknowledged it; the consumer still holds it");
     }
 
     @Test

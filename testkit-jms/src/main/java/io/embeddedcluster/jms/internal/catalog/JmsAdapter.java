@@ -3,7 +3,6 @@ package io.embeddedcluster.jms.internal.catalog;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -204,43 +203,14 @@ final class JmsAdapter extends SystemAdapter {
 
     @Override
     public List<String> factsOfUndoneWork() {
-        Stream<String> ofConsumers = engine.queuesNow().stream()
-                .flatMap(queues -> consumed().flatMap(destination -> facts(destination, queues)));
-        return Stream.of(losses().limit(1).map(Finding::story), ofConsumers, blindProducers())
-                .flatMap(facts -> facts)
+        Set<String> consumed = consumed().collect(Collectors.toSet());
+        Stream<String> ofQueues = queues().entrySet().stream()
+                .filter(queue -> consumed.contains(queue.getKey().destination())
+                        && queue.getValue().messageCount() > 0
+                        && queue.getValue().consumerCount() == 0)
+                .map(queue -> MessageLedger.label(queue.getKey()) + " has messages, but no consumer");
+        return Stream.concat(losses().limit(1).map(Finding::story), ofQueues)
                 .limit(MOST_FACTS)
                 .toList();
-    }
-
-    /** A producer that waits for its receipts has only one send without a receipt. In a transaction, the commit brings the receipt. */
-    private Stream<String> blindProducers() {
-        return engine.history().operations().stream()
-                .filter(operation -> operation.function().matches("send|commit"))
-                .collect(Collectors.groupingBy(Operation::client, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .filter(own -> own.size() > 1
-                        && own.stream()
-                                .allMatch(operation ->
-                                        operation.function().equals("send") && operation.outcome() == Outcome.INFO))
-                .limit(1)
-                .map(own -> "client " + own.get(0).client() + " has sent " + own.size()
-                        + " messages without any receipt, so it cannot know which of them have arrived");
-    }
-
-    /** {@return why the consumers of a queue or topic can lack messages} */
-    private static Stream<String> facts(String destination, Map<QueueName, QueueCounts> queues) {
-        List<Map.Entry<QueueName, QueueCounts>> durable = queues.entrySet().stream()
-                .filter(queue -> queue.getKey().destination().equals(destination)
-                        && queue.getValue().isDurable())
-                .toList();
-        return durable.isEmpty()
-                ? Stream.of(
-                        destination + " has no durable subscription, so a consumer's messages end with its connection")
-                : durable.stream()
-                        .filter(queue -> queue.getValue().messageCount() > 0
-                                && queue.getValue().consumerCount() == 0)
-                        .map(queue -> MessageLedger.label(queue.getKey())
-                                + " has lost its consumer, and the application has not started a new consumer");
     }
 }

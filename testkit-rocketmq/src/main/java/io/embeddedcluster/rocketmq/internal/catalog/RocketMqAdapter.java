@@ -145,10 +145,6 @@ final class RocketMqAdapter extends SystemAdapter {
     }
 
     private static Optional<String> fact(Operation operation) {
-        if (operation.function().equals("send") && operation.detail().contains(" oneWay=true")) {
-            return Optional.of("a producer sends one-way to " + operation.subject()
-                    + ", so it cannot know which messages have arrived");
-        }
         if (operation.function().equals("end-transaction")
                 && operation.detail().contains(" commitOrRollback=12 fromTransactionCheck=true")) {
             return Optional.of("a producer has answered the broker's check of a transaction with a rollback");
