@@ -106,7 +106,8 @@ public final class EffectsCheck<T> {
         topics.forEach(cluster::topic);
         return result(
                 String.join(", ", topics),
-                effects -> engine.history().check(new EffectQuestion(list, topics, guarantee, naming, faults()), effects));
+                effects ->
+                        engine.history().check(new EffectQuestion(list, topics, guarantee, naming, faults()), effects));
     }
 
     private CheckResult check(Guarantee guarantee, Effects<?> causes) {

@@ -207,18 +207,27 @@ class EffectVerdictsTest {
         effects("switched").check().inOrderPerKey("orders");
         assertThatThrownBy(() -> effects("lost", "ON", "OFF").check().atLeastOnce("orders"))
                 .hasMessageStartingWith("missing-effect: \"ON\" was lost only once, but it has 2 separate causes");
-        assertThatThrownBy(() -> effects("doubled", "ON", "OFF", "ON", "ON").check().happenedOnceFor("orders"))
+        assertThatThrownBy(() ->
+                        effects("doubled", "ON", "OFF", "ON", "ON").check().happenedOnceFor("orders"))
                 .hasMessageStartingWith("doubled-effect");
         assertThatThrownBy(() -> effects("swapped", "ON", "ON", "OFF").check().inOrderPerKey("orders"))
                 .hasMessageStartingWith("reordered-effect");
         assertThatThrownBy(() -> effects("late", "OFF", "ON").check().inOrderPerKey("orders"))
                 .isInstanceOf(TestkitException.class);
-        effects("named", "ON", "OFF").check().namedBy(CommittedRecord::valueText).happenedOnceFor("orders");
+        effects("named", "ON", "OFF")
+                .check()
+                .namedBy(CommittedRecord::valueText)
+                .happenedOnceFor("orders");
     }
 
     @Test
     void equalRecordsWithAFaultBetweenThemLeaveTheResultUnknown() {
-        switchLamp(() -> cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset().close());
+        switchLamp(() -> cluster.faults()
+                .onEveryBroker()
+                .request(PRODUCE)
+                .once()
+                .serveAndReset()
+                .close());
 
         effects("switched", "ON", "OFF", "ON").check().atLeastOnce("orders");
         assertThatThrownBy(() -> effects("switched").check().happenedOnceFor("orders"))
@@ -275,7 +284,11 @@ class EffectVerdictsTest {
         send("orders", null, bytes("a coat"));
         send("orders", null, bytes("a hat"));
 
-        assertThat(effects("shipped", "a hat", "a coat").check().inOrderPerKey("orders").isValid()).isTrue();
+        assertThat(effects("shipped", "a hat", "a coat")
+                        .check()
+                        .inOrderPerKey("orders")
+                        .isValid())
+                .isTrue();
     }
 
     @Test
@@ -293,7 +306,8 @@ class EffectVerdictsTest {
             shop.send(order);
             shop.commitTransaction();
         }
-        cluster.await().until("the record is visible", () -> cluster.records("orders").size() == 1);
+        cluster.await()
+                .until("the record is visible", () -> cluster.records("orders").size() == 1);
 
         cluster.history().requireNoFindings();
         shipped.check().happenedOnceFor("orders");

@@ -28,8 +28,10 @@ class MessageCountsTest extends CheckTestBase {
         assertThat(take(consume(shop))).isEqualTo("a coat");
 
         jms.await()
-                .until("one order waits", () -> new MessageCounts(2, 1)
-                        .equals(adapter.messageCounts().get("queue orders")));
+                .until(
+                        "one order waits",
+                        () -> new MessageCounts(2, 1)
+                                .equals(adapter.messageCounts().get("queue orders")));
         assertThat(adapter.messageCounts())
                 .containsEntry("topic news", new MessageCounts(1, 1))
                 .allSatisfy((name, counts) ->

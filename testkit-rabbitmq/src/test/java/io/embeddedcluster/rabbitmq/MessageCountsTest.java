@@ -34,6 +34,9 @@ class MessageCountsTest {
 
         Map<String, MessageCounts> expected =
                 Map.of("queue orders", new MessageCounts(3, 2), "queue dead", new MessageCounts(1, 1));
-        rabbit.await().until("the counts are " + expected, () -> adapter.messageCounts().equals(expected));
+        rabbit.await()
+                .until(
+                        "the counts are " + expected,
+                        () -> adapter.messageCounts().equals(expected));
     }
 }

@@ -258,11 +258,18 @@ class RabbitFaultsTest {
             throws Exception {
         Effects<String> shipped = world.effects("shipped");
         channel.queueDeclare(
-                "parcels", true, false, false, Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", "local"));
+                "parcels",
+                true,
+                false,
+                false,
+                Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", "local"));
         assertThat(confirmed(channel, "parcels", "poison", "a hat")).isTrue();
         channel.basicReject(channel.basicGet("parcels", false).getEnvelope().getDeliveryTag(), false);
         channel.basicGet("parcels", false);
-        rabbit.await().until("the dead letter has come", () -> !rabbit.messages("local").isEmpty());
+        rabbit.await()
+                .until(
+                        "the dead letter has come",
+                        () -> !rabbit.messages("local").isEmpty());
 
         assertThatThrownBy(() -> shipped.check().atLeastOnce("parcels"))
                 .hasMessageContaining("because a consumer has rejected it; an equal message then came into local");

@@ -240,7 +240,10 @@ public abstract class SystemContract<C extends RunningCluster> {
                 Effects<String> hasty = world.effects("sent hastily " + seed);
                 List<String> stored = List.copyOf(client.stored());
                 stored.forEach(value -> (value.startsWith("careful") ? ofTwin : ofBug).add(value));
-                stored.stream().filter(value -> value.startsWith("hasty")).distinct().forEach(hasty::add);
+                stored.stream()
+                        .filter(value -> value.startsWith("hasty"))
+                        .distinct()
+                        .forEach(hasty::add);
 
                 ofTwin.check().happenedOnceFor(accepted);
                 found = Optional.ofNullable(catchThrowable(() -> ofBug.check().happenedOnceFor(hasty)));

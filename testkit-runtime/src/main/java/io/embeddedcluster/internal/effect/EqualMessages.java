@@ -40,7 +40,7 @@ public record EqualMessages<T>(List<T> messages, int leastCount, int dueCount) {
         return new EqualMessages<>(first, first.size(), first.size());
     }
 
-    /** @param stored oldest first */
+    /** {@return the messages that the history can tell apart among these stored messages, which are sorted by time} */
     public static <T> EqualMessages<T> of(List<T> stored, Function<T, Origin> originOf, FaultTimes faults) {
         if (stored.size() < 2) {
             return asOne(stored);
@@ -73,8 +73,9 @@ public record EqualMessages<T>(List<T> messages, int leastCount, int dueCount) {
     /** {@return the end of a sentence about some effects, if they are certainly too few} */
     public Optional<String> shortage(int effectCount) {
         int needed = Math.min(leastCount, dueCount);
-        return Optional.of(" only " + times(effectCount) + ", but it has " + needed
-                        + " separate causes (expected: one effect each, or namedBy if equal messages are one piece of work)")
+        return Optional.of(
+                        " only " + times(effectCount) + ", but it has " + needed
+                                + " separate causes (expected: one effect each, or namedBy if equal messages are one piece of work)")
                 .filter(any -> effectCount < needed);
     }
 

@@ -22,7 +22,7 @@ public final class FaultTimes {
     private final LongUnaryOperator toJournalMicros;
     private @Nullable List<Span> spans;
 
-    /** @param toJournalMicros converts the times of the questions to the clock of the journal */
+    /** Makes the times of a journal, with a function that converts the times of the questions to its clock. */
     public FaultTimes(Supplier<List<JournalEntry>> journal, LongUnaryOperator toJournalMicros) {
         this.journal = journal;
         this.toJournalMicros = toJournalMicros;

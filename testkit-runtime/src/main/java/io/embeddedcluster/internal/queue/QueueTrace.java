@@ -113,8 +113,7 @@ final class QueueTrace {
         long stepMicros = laterSteps(send).mapToLong(QueueEvent::micros).min().orElse(Long.MAX_VALUE);
         return all.stream()
                 .filter(other -> other.kind() == Kind.SENT && !other.queue().equals(queue))
-                .filter(other ->
-                        other.micros() > (other.group().equals(QueueEvent.MOVED) ? send.micros() : stepMicros))
+                .filter(other -> other.micros() > (other.group().equals(QueueEvent.MOVED) ? send.micros() : stepMicros))
                 .filter(other ->
                         other.fields().entrySet().containsAll(send.fields().entrySet()))
                 .reduce((earlier, later) -> later)
@@ -154,6 +153,7 @@ final class QueueTrace {
                 .filter(QueueEvent::isDelivery)
                 .distinct()
                 .count();
-        return "it came into " + queue + " " + EqualMessages.times(copies.size()) + ", and was delivered " + EqualMessages.times(deliveryCount);
+        return "it came into " + queue + " " + EqualMessages.times(copies.size()) + ", and was delivered "
+                + EqualMessages.times(deliveryCount);
     }
 }

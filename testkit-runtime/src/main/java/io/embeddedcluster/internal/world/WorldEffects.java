@@ -177,7 +177,8 @@ final class WorldEffects<T> implements Effects<T> {
             if (!(whole instanceof WorldEffects<?> other) || other.log != log) {
                 throw new IllegalArgumentException("causes: " + causes + " (expected: effects of the same world)");
             }
-            EffectQuery query = new EffectQuery(name, guarantee, beginMicros, clock.tick(), FaultTimes.of(timeline::entries));
+            EffectQuery query =
+                    new EffectQuery(name, guarantee, beginMicros, clock.tick(), FaultTimes.of(timeline::entries));
             return result("the effects " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
         }
 
@@ -187,8 +188,12 @@ final class WorldEffects<T> implements Effects<T> {
                     Stream.concat(Stream.of(source), Stream.of(moreSources)).toList();
             ClusterParts owner = ownerOf(sources);
             EventJournal ownersClock = owner.engine().journal();
-            EffectQuery query =
-                    new EffectQuery(name, guarantee, ownersClock.microsFrom(clock, beginMicros), ownersClock.tick(), new FaultTimes(timeline::entries, micros -> clock.microsFrom(ownersClock, micros)));
+            EffectQuery query = new EffectQuery(
+                    name,
+                    guarantee,
+                    ownersClock.microsFrom(clock, beginMicros),
+                    ownersClock.tick(),
+                    new FaultTimes(timeline::entries, micros -> clock.microsFrom(ownersClock, micros)));
             return result(String.join(", ", sources), effects -> {
                 List<ReportedEffect> converted = effects.stream()
                         .map(effect -> effect.at(ownersClock.microsFrom(clock, effect.micros())))

@@ -136,7 +136,11 @@ final class BrokerHistory implements KafkaHistory, Hints {
                 (operations, shareGroups) -> evidence(operations, question.topics()::contains, gaps)
                         .filter(evidence -> gaps.isEmpty())
                         .map(evidence -> EffectCheck.of(
-                                question, evidence.withShareGroups(shareGroups).withTestBegin(running.live().testBeginMicros()), journal(), recording.tick()))
+                                question,
+                                evidence.withShareGroups(shareGroups)
+                                        .withTestBegin(running.live().testBeginMicros()),
+                                journal(),
+                                recording.tick()))
                         .orElseGet(() -> List.of(gaps.get(0))));
     }
 

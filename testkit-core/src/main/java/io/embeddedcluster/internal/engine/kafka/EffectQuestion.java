@@ -19,7 +19,8 @@ import java.util.function.Function;
  * @param naming how a record names its effect; if empty, by its value or its key
  * @param faults of the whole world
  */
-public record EffectQuestion(String list, List<String> topics, Guarantee guarantee, Optional<Naming> naming, FaultTimes faults) {
+public record EffectQuestion(
+        String list, List<String> topics, Guarantee guarantee, Optional<Naming> naming, FaultTimes faults) {
 
     /** Copies the list. */
     public EffectQuestion {

@@ -31,7 +31,10 @@ final class DeletedRecords {
         /** {@return what has happened to the record} */
         String story() {
             return "producer " + write.call().client() + " wrote it to " + write.partition() + " "
-                    + Story.at(write.call()) + (isWithTopic ? ", and the topic was deleted afterwards" : ", and its offset was deleted by retention or by deleteRecords");
+                    + Story.at(write.call())
+                    + (isWithTopic
+                            ? ", and the topic was deleted afterwards"
+                            : ", and its offset was deleted by retention or by deleteRecords");
         }
     }
 
@@ -45,7 +48,9 @@ final class DeletedRecords {
 
     DeletedRecords(Evidence evidence, EffectNames names, List<String> topics) {
         for (Send send : evidence.sendsToFormerTopics(topics)) {
-            send.acknowledged().filter(write -> write.offset() != Produced.NOT_APPENDED).ifPresent(write -> add(write, Optional.empty(), evidence, names));
+            send.acknowledged()
+                    .filter(write -> write.offset() != Produced.NOT_APPENDED)
+                    .ifPresent(write -> add(write, Optional.empty(), evidence, names));
         }
         for (LeaderLog log : evidence.logs()) {
             if (log.mayBeCompacted(0)) {
@@ -92,7 +97,13 @@ final class DeletedRecords {
         }
         BatchFate fate = fate(write, evidence);
         for (LogRecord record : records) {
-            Deleted deleted = new Deleted(write, fate, record.checksum(), log.filter(present -> present.mayBeCompacted(write.offset())).isPresent(), log.isEmpty());
+            Deleted deleted = new Deleted(
+                    write,
+                    fate,
+                    record.checksum(),
+                    log.filter(present -> present.mayBeCompacted(write.offset()))
+                            .isPresent(),
+                    log.isEmpty());
             names.of(write.partition(), write.batch().producer().id(), record)
                     .ifPresent(name -> byName.computeIfAbsent(name, first -> new ArrayList<>(1))
                             .add(deleted));

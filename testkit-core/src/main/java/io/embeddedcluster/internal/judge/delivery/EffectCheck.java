@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -331,7 +330,8 @@ public final class EffectCheck {
 
     private Story missing(String name, InputRecord record) {
         Reason reason = deliveries.whyNever(record, this::work);
-        return reason.addTo(Story.of(record.log().partition().toString(), "", nowMicros, never(name) + reason.text() + forwards.of(record)));
+        return reason.addTo(Story.of(
+                record.log().partition().toString(), "", nowMicros, never(name) + reason.text() + forwards.of(record)));
     }
 
     private List<Deliveries.Work> work(PartitionId partition) {

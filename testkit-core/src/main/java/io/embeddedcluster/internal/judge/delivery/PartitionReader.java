@@ -97,10 +97,7 @@ record PartitionReader(String name, String group, List<Tenure> tenures, List<Fet
                     skipping.get().assignment.call());
         }
         if (attempt.isEmpty()) {
-            return Reason.of(
-                    fetched + ", and " + name
-                            + " has not committed it since",
-                    fetch.call());
+            return Reason.of(fetched + ", and " + name + " has not committed it since", fetch.call());
         }
         String end = last.filter(commits::hasTakenEffect).isPresent() ? "; so " + name + " never gets it again" : "";
         return Reason.of(

@@ -48,6 +48,9 @@ final class RecordOrigins {
 
     /** A transactional producer keeps its id when its application starts again, so the connection counts too. */
     private static Object sender(Produced write) {
-        return List.of(write.partition().topic(), write.batch().producer().id(), write.call().sender());
+        return List.of(
+                write.partition().topic(),
+                write.batch().producer().id(),
+                write.call().sender());
     }
 }

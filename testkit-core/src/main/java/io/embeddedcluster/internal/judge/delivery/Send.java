@@ -47,7 +47,8 @@ final class Send {
     private static boolean isRetry(Produced earlier, Produced later, LeaderLog log) {
         Call call = earlier.call();
         if (earlier.batch().isKeptAndTransactional()
-                || (log.has(earlier) && log.batch(log.indexFrom(earlier.offset())).isTransactional())) {
+                || (log.has(earlier)
+                        && log.batch(log.indexFrom(earlier.offset())).isTransactional())) {
             return earlier.batch().producer().equals(later.batch().producer())
                     && earlier.batch().baseSequence() == later.batch().baseSequence();
         }

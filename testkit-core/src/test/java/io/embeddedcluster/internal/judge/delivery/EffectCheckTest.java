@@ -83,7 +83,8 @@ class EffectCheckTest {
     void aMissingEffectNamesTheTopicToWhichItsValueHasGone() {
         Past past = orders("1").takeOver("a", 1, -1).fetch("a", 0, 1);
         PartitionId dead = new PartitionId("orders-dlt", Past.ORDERS.topicId(), 0);
-        past.add(new Produced(past.ok("recoverer"), dead, SentBatch.of(batch("1").build()), Produced.ACKS_ALL, 0, 0));
+        past.add(
+                new Produced(past.ok("recoverer"), dead, SentBatch.of(batch("1").build()), Produced.ACKS_ALL, 0, 0));
 
         only(past.findings(AT_LEAST_ONCE)).contains("; producer recoverer wrote the same value to orders-dlt-0 at ");
     }

@@ -262,7 +262,8 @@ final class Past {
 
     List<Finding> findings(Guarantee guarantee) {
         return EffectCheck.of(
-                new EffectQuestion("shipped", List.of(ORDERS.topic()), guarantee, Optional.empty(), FaultTimes.of(List::of)),
+                new EffectQuestion(
+                        "shipped", List.of(ORDERS.topic()), guarantee, Optional.empty(), FaultTimes.of(List::of)),
                 evidence(),
                 List.of(),
                 nowMicros);

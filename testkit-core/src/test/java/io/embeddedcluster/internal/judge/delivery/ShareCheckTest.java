@@ -76,8 +76,7 @@ class ShareCheckTest {
         past.acquire("x", 0, 1, 1).ship("a").shared(0, new Range(0, 1, 1, false, "x"));
 
         assertThat(effects())
-                .containsExactly(NEVER + X_ACQUIRED
-                        + "has not acknowledged it; the consumer still holds it");
+                .containsExactly(NEVER + X_ACQUIRED + "has not acknowledged it; the consumer still holds it");
     }
 
     @Test

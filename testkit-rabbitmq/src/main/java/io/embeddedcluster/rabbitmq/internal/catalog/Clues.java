@@ -86,7 +86,8 @@ record Clues(RabbitEngine engine) {
         return state.messages().stream()
                 .limit(state.heldCount())
                 .findFirst()
-                .map(stored -> RecordText.quoted(RecordText.of(stored.message().content().body())));
+                .map(stored -> RecordText.quoted(
+                        RecordText.of(stored.message().content().body())));
     }
 
     private Stream<String> abandonedQueues(List<Operation> operations) {

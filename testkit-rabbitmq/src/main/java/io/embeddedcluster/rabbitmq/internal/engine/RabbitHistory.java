@@ -64,7 +64,10 @@ final class RabbitHistory implements History, QueueCheck.Queues {
     public List<Finding> findings() {
         requireOpen();
         HistorySetting.requireOn(isRecording());
-        return Stream.of(live.effects().findings(), ledger.allowedLosses(), live.ofPresentTest(new QueueCheck(events, this).findings()))
+        return Stream.of(
+                        live.effects().findings(),
+                        ledger.allowedLosses(),
+                        live.ofPresentTest(new QueueCheck(events, this).findings()))
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Finding::status))
                 .toList();

@@ -166,7 +166,8 @@ public final class MessageLedger implements ClusterObserver {
         Map<List<String>, List<Skips.Skip>> alike = skips(logs)
                 .filter(skip -> !skip.isDivisionOfWork())
                 .collect(Collectors.groupingBy(
-                        skip -> List.of(skip.consumerGroup(), skip.message().message().topic(), skip.reason()),
+                        skip -> List.of(
+                                skip.consumerGroup(), skip.message().message().topic(), skip.reason()),
                         LinkedHashMap::new,
                         Collectors.toList()));
         return alike.values().stream()

@@ -84,7 +84,8 @@ final class Skips {
             boolean agree = tags.size() == 1;
             String reason = agree
                     ? "the group subscribes only to the tags " + tags.first()
-                    : "its members subscribe to different tags " + tags + ", but a broker keeps one subscription for a group";
+                    : "its members subscribe to different tags " + tags
+                            + ", but a broker keeps one subscription for a group";
             return Optional.of(new Skip(group, stored, reason, agree && hasTaker));
         }
         String reason;
@@ -92,7 +93,8 @@ final class Skips {
                 .isPresent()) {
             reason = "the group has asked for a later offset of the queue";
         } else if (last.hasMemberWithoutTopic()) {
-            reason = "no member has pulled this part of the queue, and a member of the group does not subscribe to the topic";
+            reason =
+                    "no member has pulled this part of the queue, and a member of the group does not subscribe to the topic";
         } else if (progress.isEmpty()) {
             reason = "no member has pulled from queue " + queue.id() + " on " + brokerGroup;
         } else {

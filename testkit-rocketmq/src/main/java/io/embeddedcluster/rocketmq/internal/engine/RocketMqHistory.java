@@ -111,12 +111,11 @@ final class RocketMqHistory implements History, MessageSources, QueueCheck.Queue
     private Optional<Map<String, List<StoredMessage>>> logs(boolean waitsForMasters) {
         Function<BrokerNode, Map.Entry<String, List<StoredMessage>>> log =
                 node -> Map.entry(node.broker().group(), node.broker().store().messages());
-        return (waitsForMasters ? Optional.of(engine.awaitMasters(log)) : engine.askMasters(log))
-                .map(all -> {
-                    Map<String, List<StoredMessage>> byGroup = new LinkedHashMap<>();
-                    all.forEach(each -> byGroup.put(each.getKey(), each.getValue()));
-                    return byGroup;
-                });
+        return (waitsForMasters ? Optional.of(engine.awaitMasters(log)) : engine.askMasters(log)).map(all -> {
+            Map<String, List<StoredMessage>> byGroup = new LinkedHashMap<>();
+            all.forEach(each -> byGroup.put(each.getKey(), each.getValue()));
+            return byGroup;
+        });
     }
 
     private Stream<Finding> withCauses(List<Finding> findings) {

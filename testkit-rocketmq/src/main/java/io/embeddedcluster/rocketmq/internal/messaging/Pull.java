@@ -26,7 +26,14 @@ import java.util.stream.Stream;
  *
  * @param filter by which the broker selects the messages
  */
-record Pull(Exchange exchange, String group, QueueName queue, long offset, int mostMessages, TagFilter filter, Members members) {
+record Pull(
+        Exchange exchange,
+        String group,
+        QueueName queue,
+        long offset,
+        int mostMessages,
+        TagFilter filter,
+        Members members) {
 
     private static final int MOST_MESSAGES = 32;
     private static final int MOST_BYTES = 256 << 10;

@@ -50,6 +50,7 @@ public final class LiveNodes implements AutoCloseable {
 
     /** Exists from the first question on, because most tests have no effects. */
     private @Nullable EffectLog effects;
+
     private volatile long testBeginMicros;
 
     /**
