@@ -13,7 +13,6 @@ import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
-import io.embeddedcluster.internal.history.RecordText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -67,7 +66,7 @@ public final class EffectsCheck<T> {
                 engine,
                 list,
                 Optional.of((topic, partition, record) -> effectOf.apply(TopicViews.committed(topic, partition, record))
-                        .map(RecordText::ofEffect)),
+                        .map(ReportedEffect::textOf)),
                 markAsUsed);
     }
 

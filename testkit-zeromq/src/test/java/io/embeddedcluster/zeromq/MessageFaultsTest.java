@@ -174,11 +174,29 @@ class MessageFaultsTest extends LinkTestBase {
             shipped.add(receive(receiver));
             shipped.add(receive(receiver));
 
-            assertThat(shipped.check().atLeastOnce("feed/to-binder").isValid()).isTrue();
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("feed")).hasMessageContaining("2 equal causes");
+            shipped.check()
+                    .namedBy(message -> message.fields().values().stream().findFirst())
+                    .atLeastOnce("feed/to-binder");
             assertThatThrownBy(() -> shipped.check().happenedOnceFor("feed"))
                     .isInstanceOf(CheckFailedError.class)
                     .hasMessageContaining(
                             "\"hat\" was shipped twice: it came into feed/to-binder once, and was delivered twice");
+        }
+    }
+
+    @Test
+    void equalMessagesOfOneConnectionNeedOneEffectEach() {
+        try (World world = World.of(link)) {
+            Effects<String> switched = world.effects("switched");
+            connectWith("ON", "OFF", "ON");
+            switched.add(receive(receiver));
+            switched.add(receive(receiver));
+            String last = receive(receiver);
+            assertThatThrownBy(() -> switched.check().atLeastOnce("feed")).hasMessageStartingWith("missing-effect");
+
+            switched.add(last);
+            switched.check().happenedOnceFor("feed");
         }
     }
 

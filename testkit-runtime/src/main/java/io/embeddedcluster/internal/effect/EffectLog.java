@@ -76,7 +76,7 @@ public final class EffectLog implements AutoCloseable {
 
     /** As {@link #add}, for a caller that announces the effect itself. */
     public void addUnannounced(String list, Object work) {
-        String value = RecordText.of(RecordText.ofEffect(Objects.requireNonNull(work, "effect")));
+        String value = RecordText.of(ReportedEffect.textOf(Objects.requireNonNull(work, "effect")));
         stored.add(new ReportedEffect(Thread.currentThread().getName(), list, value, stored.tick()));
         counts.merge(list, 1L, Long::sum);
         Wakeups.raise();

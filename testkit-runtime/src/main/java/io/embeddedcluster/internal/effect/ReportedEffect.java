@@ -2,6 +2,9 @@ package io.embeddedcluster.internal.effect;
 
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.history.RecordText;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * One thing that the application has done.
@@ -13,6 +16,21 @@ public record ReportedEffect(String thread, String list, String value, long micr
 
     /** The function of an effect in a history. */
     public static final String FUNCTION = "effect";
+
+    /** {@return the text of an effect, however long it is} Bytes have the same text as in a message, and other arrays list their elements. */
+    public static String textOf(Object effect) {
+        if (effect instanceof byte[] bytes) {
+            return RecordText.whole(ByteBuffer.wrap(bytes));
+        }
+        if (effect instanceof ByteBuffer bytes) {
+            return RecordText.whole(bytes);
+        }
+        if (!effect.getClass().isArray()) {
+            return effect.toString();
+        }
+        String nested = Arrays.deepToString(new Object[] {effect});
+        return nested.substring(1, nested.length() - 1);
+    }
 
     /** {@return the same effect on another clock} */
     public ReportedEffect at(long otherMicros) {

@@ -5,7 +5,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -43,21 +42,6 @@ public final class RecordText {
         }
         // A history stores UTF-8, which cannot hold half of a surrogate pair.
         return new String(shown.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-    }
-
-    /** {@return the text of an effect, however long it is} Bytes have the same text as in a message, and other arrays list their elements. */
-    public static String ofEffect(Object effect) {
-        if (effect instanceof byte[] bytes) {
-            return whole(ByteBuffer.wrap(bytes));
-        }
-        if (effect instanceof ByteBuffer bytes) {
-            return whole(bytes);
-        }
-        if (!effect.getClass().isArray()) {
-            return effect.toString();
-        }
-        String nested = Arrays.deepToString(new Object[] {effect});
-        return nested.substring(1, nested.length() - 1);
     }
 
     /** {@return a text for a message: in quotes, and on one line} */

@@ -11,7 +11,6 @@ import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.CauseSearch;
-import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.EffectsCheck;
@@ -139,7 +138,7 @@ final class WorldEffects<T> implements Effects<T> {
 
         @Override
         public EffectsCheck<T> namedBy(Function<Message, Optional<T>> effectOf) {
-            return new Checks(Optional.of(message -> effectOf.apply(message).map(RecordText::ofEffect)), markAsUsed);
+            return new Checks(Optional.of(message -> effectOf.apply(message).map(ReportedEffect::textOf)), markAsUsed);
         }
 
         @Override

@@ -101,7 +101,7 @@ public final class LinkHistory implements History, MessageSources, QueueCheck.Qu
                 route.peer() + "#" + message.number(),
                 fields,
                 "",
-                route.receiver().replace("client ", ""),
+                kind == QueueEvent.Kind.SENT ? route.peer() : route.receiver().replace("client ", ""),
                 QueueEvent.Answer.SENT,
                 events.tick()));
     }
