@@ -20,10 +20,14 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 @Tag("soak")
 @Isolated("a disguise is the same for the whole JVM")
 class CorpusDisguisesTest {
-    private static final Pattern FAMILIES = Pattern.compile(".*\\.(redis\\.JobWorker|kafka\\.Shop|kafka\\.Pipeline|rabbitmq\\.Shipper)");
+    private static final Pattern FAMILIES =
+            Pattern.compile(".*\\.(redis\\.JobWorker|kafka\\.Shop|kafka\\.Pipeline|rabbitmq\\.Shipper)");
 
     static List<Class<?>> entries() {
-        return Corpus.entries().stream().filter(entry -> FAMILIES.matcher(entry.getSuperclass().getName()).matches()).toList();
+        return Corpus.entries().stream()
+                .filter(entry ->
+                        FAMILIES.matcher(entry.getSuperclass().getName()).matches())
+                .toList();
     }
 
     /** Each later exploration of an entry begins with the find of the exploration before it. */
@@ -36,8 +40,12 @@ class CorpusDisguisesTest {
             List<String> plain = finds(ExplorationFiles.forget(entry), Variant.WRONG, Map.of());
 
             assertThat(plain).isNotEmpty();
-            assertThat(finds(entry, Variant.WRONG, disguise)).as("%s", Disguise.of(seed)).isEqualTo(plain);
-            assertThat(finds(entry, Variant.CORRECT, disguise)).as("%s", Disguise.of(seed)).isEmpty();
+            assertThat(finds(entry, Variant.WRONG, disguise))
+                    .as("%s", Disguise.of(seed))
+                    .isEqualTo(plain);
+            assertThat(finds(entry, Variant.CORRECT, disguise))
+                    .as("%s", Disguise.of(seed))
+                    .isEmpty();
         }
     }
 
@@ -52,12 +60,15 @@ class CorpusDisguisesTest {
                 .execute()
                 .containerEvents()
                 .reportingEntryPublished()
-                .map(event -> event.getRequiredPayload(ReportEntry.class).getKeyValuePairs().get("exploration"))
+                .map(event -> event.getRequiredPayload(ReportEntry.class)
+                        .getKeyValuePairs()
+                        .get("exploration"))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseThrow();
         return summary.lines()
-                .filter(line -> line.startsWith("world.faults()") || line.matches("  (violation|still undone at the test's deadline): .*"))
+                .filter(line -> line.startsWith("world.faults()")
+                        || line.matches("  (violation|still undone at the test's deadline): .*"))
                 .map(line -> line.replaceAll("\\.onCall\\(\\d+\\)|: .*", ""))
                 .distinct()
                 .toList();

@@ -26,7 +26,8 @@ public record Disguise(Library library, Thrown thrown, String threadName, Durati
     /** The configuration parameter with the seed of a disguise. */
     static final String SEED = "corpus.disguise";
 
-    static final Disguise NONE = new Disguise(Library.TESTKIT, Thrown.ASSERTION, "worker", Duration.ZERO, Duration.ofMillis(50));
+    static final Disguise NONE =
+            new Disguise(Library.TESTKIT, Thrown.ASSERTION, "worker", Duration.ZERO, Duration.ofMillis(50));
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
@@ -96,7 +97,8 @@ public record Disguise(Library library, Thrown thrown, String threadName, Durati
         }
     }
 
-    private static void awaitFuture(BooleanSupplier condition) throws ExecutionException, InterruptedException, TimeoutException {
+    private static void awaitFuture(BooleanSupplier condition)
+            throws ExecutionException, InterruptedException, TimeoutException {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Runnable stop = repeat(BETWEEN_LOOKS, () -> {
             if (condition.getAsBoolean()) {
@@ -120,10 +122,12 @@ public record Disguise(Library library, Thrown thrown, String threadName, Durati
 
     /** {@return a function that ends the heartbeat} */
     Runnable beat(Runnable write) {
-        return heartbeat.isZero() ? () -> {} : repeat(heartbeat, () -> {
-            System.out.println("ERROR connection refused, timeout, exception");
-            write.run();
-        });
+        return heartbeat.isZero()
+                ? () -> {}
+                : repeat(heartbeat, () -> {
+                    System.out.println("ERROR connection refused, timeout, exception");
+                    write.run();
+                });
     }
 
     private static Runnable repeat(Duration pause, Runnable step) {

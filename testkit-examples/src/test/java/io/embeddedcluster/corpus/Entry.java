@@ -44,7 +44,9 @@ public abstract class Entry {
                                     VARIANT, Variant::valueOf)
                             .orElse(Variant.CORRECT)
                     == Variant.WRONG;
-            context.getConfigurationParameter(Disguise.SEED, seed -> Disguise.of(Long.parseLong(seed))).orElse(Disguise.NONE).putOn();
+            context.getConfigurationParameter(Disguise.SEED, seed -> Disguise.of(Long.parseLong(seed)))
+                    .orElse(Disguise.NONE)
+                    .putOn();
         }
     }
 }

@@ -239,7 +239,7 @@ class ZeroMqExplorationTest {
     void lostRequestOfTheTestItselfIsNoFind() {
         Outcome outcome = Outcome.of(OwnRequestTestCase.class);
 
- assertThat(outcome.failures()).singleElement().asString().contains("no case could be judged");
+        assertThat(outcome.failures()).singleElement().asString().contains("no case could be judged");
         assertThat(outcome.table()).contains("reached the test", "lose-request");
     }
 
@@ -267,7 +267,8 @@ class ZeroMqExplorationTest {
         assertThat(outcome.failures()).isEmpty();
         assertThat(outcome.table())
                 .contains("kill-instance-before", "restart-instance", "SEND of link zeromq")
-                .contains(" 0 unknown, ").doesNotContain("add-instance");
+                .contains(" 0 unknown, ")
+                .doesNotContain("add-instance");
     }
 
     @EmbeddedZeroMq

@@ -23,7 +23,10 @@ abstract class Pipeline extends Entry {
         try (packer) {
             ORDERS.forEach(order -> shop.send(new ProducerRecord<>("orders", order)));
 
-            Disguise.present().await(cluster.await(), "all orders are packed",
+            Disguise.present()
+                    .await(
+                            cluster.await(),
+                            "all orders are packed",
                             () -> cluster.records("parcels").stream()
                                     .flatMap(parcel -> parcel.valueText().stream())
                                     .toList()

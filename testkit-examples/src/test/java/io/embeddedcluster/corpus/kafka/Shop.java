@@ -49,7 +49,11 @@ abstract class Shop extends Entry {
         }
 
         cluster.await().isRecovered();
-        Disguise.present().await(cluster.await(), "the accepted orders are stored", () -> stored(cluster).containsAll(accepted));
+        Disguise.present()
+                .await(
+                        cluster.await(),
+                        "the accepted orders are stored",
+                        () -> stored(cluster).containsAll(accepted));
         Disguise.present().verify(() -> assertThat(stored(cluster)).doesNotHaveDuplicates());
     }
 

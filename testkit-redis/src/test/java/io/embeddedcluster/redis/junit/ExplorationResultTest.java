@@ -1,13 +1,5 @@
 package io.embeddedcluster.redis.junit;
 
-import redis.clients.jedis.exceptions.JedisException;
-import io.embeddedcluster.world.World;
-import io.embeddedcluster.world.junit.ExploreTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.platform.testkit.engine.EngineExecutionResults;
-import redis.clients.jedis.RedisClient;
 import static io.embeddedcluster.redis.junit.Explorations.counts;
 import static io.embeddedcluster.redis.junit.Explorations.failures;
 import static io.embeddedcluster.redis.junit.Explorations.retrying;
@@ -16,6 +8,14 @@ import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** The results that let an exploration pass or fail. */
 @Timeout(300)
@@ -29,10 +29,16 @@ class ExplorationResultTest {
 
         assertThat(failures(results)).isEmpty();
         assertThat(summary(results).lines().findFirst().orElseThrow().replaceAll(".*#| in \\d+ s", ""))
-                .isEqualTo("test: 2 cases: 2 passed, 0 violations, 0 deadlines, 0 unknown, 0 not tried. 1 note. Not tried at all: kills and pauses of the application,"
-                        + " because the test has no world.application; the link db, because no client has used it.");
-        assertThat(summary(results)).contains("\nNote: after lose-answer at the middle INCR of key count, INCR of key count came 2 times instead of once.\n");
-        assertThat(failures(run(CarelessTestCase.class, FAIL + "violation,note"))).singleElement().asString().contains("the settings let notes fail the build.\nNote: ");
+                .isEqualTo(
+                        "test: 2 cases: 2 passed, 0 violations, 0 deadlines, 0 unknown, 0 not tried. 1 note. Not tried at all: kills and pauses of the application,"
+                                + " because the test has no world.application; the link db, because no client has used it.");
+        assertThat(summary(results))
+                .contains(
+                        "\nNote: after lose-answer at the middle INCR of key count, INCR of key count came 2 times instead of once.\n");
+        assertThat(failures(run(CarelessTestCase.class, FAIL + "violation,note")))
+                .singleElement()
+                .asString()
+                .contains("the settings let notes fail the build.\nNote: ");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -46,8 +52,14 @@ class ExplorationResultTest {
 
     @Test
     void explorationWithoutAJudgedCaseFails() {
-        assertThat(failures(run(DirectTestCase.class))).singleElement().asString().contains("no case could be judged: the fault reached the test's own call (1).");
-        assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=INCR"))).singleElement().asString().contains("no case could be judged, because none is left");
+        assertThat(failures(run(DirectTestCase.class)))
+                .singleElement()
+                .asString()
+                .contains("no case could be judged: the fault reached the test's own call (1).");
+        assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=INCR")))
+                .singleElement()
+                .asString()
+                .contains("no case could be judged, because none is left");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -60,7 +72,10 @@ class ExplorationResultTest {
 
     @Test
     void faultWithoutATargetAndFaultThatOutlastsTheTestHaveNotPassed() {
-        assertThat(summary(run(BriefTestCase.class))).contains("the fault had nothing to act on: expire-keys [1]", "the test passed before the fault was over: outage [1]");
+        assertThat(summary(run(BriefTestCase.class)))
+                .contains(
+                        "the fault had nothing to act on: expire-keys [1]",
+                        "the test passed before the fault was over: outage [1]");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -94,7 +109,10 @@ class ExplorationResultTest {
 
     @Test
     void wrongSettingsAreRefused() {
-        assertThat(failures(run(CarelessTestCase.class, FAIL + "always")).get(0)).hasMessageContaining("fail: always (expected: ");
-        assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=a,,b")).get(0)).hasMessageContaining("except: \"a,,b\" (expected: ");
+        assertThat(failures(run(CarelessTestCase.class, FAIL + "always")).get(0))
+                .hasMessageContaining("fail: always (expected: ");
+        assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=a,,b"))
+                        .get(0))
+                .hasMessageContaining("except: \"a,,b\" (expected: ");
     }
 }

@@ -81,7 +81,8 @@ class ExploreTestTest {
                 .asString()
                 .contains("but was: \"2\"");
         JsonObject file = file(results);
-        assertThat(file.keySet()).containsExactly("format", "version", "test", "shard", "runs", "millis", "untriedKinds", "cases");
+        assertThat(file.keySet())
+                .containsExactly("format", "version", "test", "shard", "runs", "millis", "untriedKinds", "cases");
         assertThat(file.get("version").getAsInt()).isOne();
         assertThat(file.getAsJsonArray("cases").get(0).toString())
                 .startsWith(
@@ -107,7 +108,8 @@ class ExploreTestTest {
 
     @Test
     void causeNamesTheWriteThatAKillHasLeftBehind() {
- assertThat(summary(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", ONLY_WARN))).contains("SET of key mark with an empty answer came once instead of never");
+        assertThat(summary(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", ONLY_WARN)))
+                .contains("SET of key mark with an empty answer came once instead of never");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -160,9 +162,7 @@ class ExploreTestTest {
         parts.addAll(cases(run(RandomKeyTestCase.class, "embeddedcluster.explore.shard=2/2")));
 
         assertThat(failures(whole)).isEmpty();
-        assertThat(summary(whole))
-                .contains("\nSADD\n  passed: lose-answer [1]")
-                .contains(" 0 unknown, 0 not tried.");
+        assertThat(summary(whole)).contains("\nSADD\n  passed: lose-answer [1]").contains(" 0 unknown, 0 not tried.");
         assertThat(parts).containsExactlyInAnyOrderElementsOf(all);
     }
 
@@ -215,7 +215,7 @@ class ExploreTestTest {
         assertThat(failures(direct)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
         assertThat(failures(asValue)).allMatch(ExploreTestTest::isWithoutResult);
- assertThat(summary(asValue)).contains("assumes that each call succeeds: lose-answer [1]");
+        assertThat(summary(asValue)).contains("assumes that each call succeeds: lose-answer [1]");
         assertThat(failures(hasty)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(hasty)).contains("the test gave up before the application could recover: outage [1]");
     }
@@ -266,7 +266,7 @@ class ExploreTestTest {
     void lostWriteOfTheTestItselfIsNoFind() {
         EngineExecutionResults results = run(SetupTestCase.class, WITHOUT_WORKERS);
 
- assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
+        assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(results)).contains("the fault reached the test's own call: lose-master [1]");
     }
 
@@ -308,7 +308,7 @@ class ExploreTestTest {
     void waitThatAFaultHasUsedUpIsNoFindAlthoughTheTestClosesItsApplication() {
         EngineExecutionResults results = run(ClosingTestCase.class, WITHOUT_WORKERS);
 
- assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
+        assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(results))
                 .contains("the test gave up before the application could recover: very-late-answer [1]");
     }

@@ -1,5 +1,13 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.ONLY_WARN;
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
@@ -10,31 +18,24 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
-import static io.embeddedcluster.redis.junit.Explorations.ONLY_WARN;
-import static io.embeddedcluster.redis.junit.Explorations.counts;
-import static io.embeddedcluster.redis.junit.Explorations.retrying;
-import static io.embeddedcluster.redis.junit.Explorations.run;
-import static io.embeddedcluster.redis.junit.Explorations.summary;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.embeddedcluster.redis.RedisCluster;
-import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bug is found however its test waits and fails, and whatever else the application does. */
 @Timeout(300)
 @Tag("comparison")
 class FoundBugsTest {
-    private static final String ONLY_LOST_ANSWERS = "embeddedcluster.explore.except=close,late,outage,request,restart,loading,then,GET";
+    private static final String ONLY_LOST_ANSWERS =
+            "embeddedcluster.explore.except=close,late,outage,request,restart,loading,then,GET";
 
     private static String explore(Class<?> testCase) {
         return summary(run(testCase, ONLY_WARN, ONLY_LOST_ANSWERS));
@@ -43,7 +44,10 @@ class FoundBugsTest {
     @ParameterizedTest
     @ValueSource(classes = {GaugeTestCase.class, FutureTestCase.class, LatchTestCase.class})
     void lossIsFoundBehindAnyWait(Class<?> testCase) {
-        assertThat(explore(testCase)).contains("  violation: lose-answer [2]", "message \"hat\" was taken from orders for client #1, but the answer never left the server");
+        assertThat(explore(testCase))
+                .contains(
+                        "  violation: lose-answer [2]",
+                        "message \"hat\" was taken from orders for client #1, but the answer never left the server");
     }
 
     static class GaugeTestCase extends Shop {
@@ -77,7 +81,8 @@ class FoundBugsTest {
     @ParameterizedTest
     @ValueSource(classes = {HeartbeatTestCase.class, OwnExceptionTestCase.class})
     void doubleCountIsAViolation(Class<?> testCase) {
-        assertThat(explore(testCase)).contains(" 1 violation, 0 deadlines, ", "INCR of key count came 2 times instead of once");
+        assertThat(explore(testCase))
+                .contains(" 1 violation, 0 deadlines, ", "INCR of key count came 2 times instead of once");
     }
 
     static class HeartbeatTestCase extends Shop {
@@ -101,21 +106,28 @@ class FoundBugsTest {
 
     @Test
     void lockThatRefusesItsOnlyClientIsAViolation() {
-        assertThat(explore(LockTestCase.class)).contains(" 1 violation, ", "SET of key lock with an empty answer came once instead of never");
+        assertThat(explore(LockTestCase.class))
+                .contains(" 1 violation, ", "SET of key lock with an empty answer came once instead of never");
     }
 
     static class LockTestCase extends Shop {
         @ExploreTest(except = "DEL")
         void test(RedisCluster redis) {
-            retrying(redis, client -> assertThat(client.set("lock", "me", SetParams.setParams().nx().ex(30))).as("held by another").isNotNull());
+            retrying(
+                    redis,
+                    client -> assertThat(client.set(
+                                    "lock", "me", SetParams.setParams().nx().ex(30)))
+                            .as("held by another")
+                            .isNotNull());
             retrying(redis, client -> client.del("lock"));
         }
     }
 
     @Test
     void lossThatDependsOnARaceIsFound() {
-        assertThat(explore(RaceTestCase.class)).contains("still undone at the test's deadline: lose-answer")
- .containsPattern("The test gave up \\d+ s after the fault, and \\d+ s after the servers had recovered");
+        assertThat(explore(RaceTestCase.class))
+                .contains("still undone at the test's deadline: lose-answer")
+                .containsPattern("The test gave up \\d+ s after the fault, and \\d+ s after the servers had recovered");
     }
 
     /** Every second error of the worker costs an order. */
@@ -125,18 +137,22 @@ class FoundBugsTest {
         @ExploreTest
         void test(RedisCluster redis) {
             List<String> open = new CopyOnWriteArrayList<>(ORDERS);
-            every(Duration.ofMillis(100), client -> open.stream().findFirst().ifPresent(order -> {
-                open.remove(order);
-                try {
-                    client.sadd("shipped", order);
-                    shipped.add(order);
-                } catch (JedisException failed) {
-                    if (ERRORS.incrementAndGet() % 2 == 0) {
-                        open.add(order);
-                    }
-                }
-            }));
-            redis.await().atMost(Duration.ofSeconds(10)).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+            every(
+                    Duration.ofMillis(100),
+                    client -> open.stream().findFirst().ifPresent(order -> {
+                        open.remove(order);
+                        try {
+                            client.sadd("shipped", order);
+                            shipped.add(order);
+                        } catch (JedisException failed) {
+                            if (ERRORS.incrementAndGet() % 2 == 0) {
+                                open.add(order);
+                            }
+                        }
+                    }));
+            redis.await()
+                    .atMost(Duration.ofSeconds(10))
+                    .until("all orders are shipped", () -> shipped.containsAll(ORDERS));
         }
     }
 
@@ -151,19 +167,27 @@ class FoundBugsTest {
     static class TwoBugsTestCase extends Shop {
         @ExploreTest(except = "HSET")
         void test(RedisCluster redis) {
-            every(Duration.ofMillis(100), client -> Optional.ofNullable(client.lpop("orders")).ifPresent(order -> {
-                client.sadd("paid", order);
-                client.hset("parcels", order, "packed");
-                shipped.add(order);
-            }));
-            redis.await().atMost(Duration.ofSeconds(10)).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+            every(
+                    Duration.ofMillis(100),
+                    client -> Optional.ofNullable(client.lpop("orders")).ifPresent(order -> {
+                        client.sadd("paid", order);
+                        client.hset("parcels", order, "packed");
+                        shipped.add(order);
+                    }));
+            redis.await()
+                    .atMost(Duration.ofSeconds(10))
+                    .until("all orders are shipped", () -> shipped.containsAll(ORDERS));
         }
     }
 
     @Test
     void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
-        assertThat(summary(run(SurplusTestCase.class, ONLY_WARN))).contains("  violation: kill-instance-after [2]", "EFFECT shipped came 5 times instead of 3");
-        assertThat(summary(run(HastyTestCase.class, ONLY_WARN))).contains(" 0 violations, 0 deadlines, ", "the application still worked after the test had judged: kill-instance-after");
+        assertThat(summary(run(SurplusTestCase.class, ONLY_WARN)))
+                .contains("  violation: kill-instance-after [2]", "EFFECT shipped came 5 times instead of 3");
+        assertThat(summary(run(HastyTestCase.class, ONLY_WARN)))
+                .contains(
+                        " 0 violations, 0 deadlines, ",
+                        "the application still worked after the test had judged: kill-instance-after");
     }
 
     /** After each start, the worker ships all orders. */
@@ -175,7 +199,8 @@ class FoundBugsTest {
             world.application("shipper", 1, instance -> {
                 Consumer<String> ship = instance.guard("shipped", shipped::add);
                 Thread worker = new Thread(() -> {
-                    try (Jedis client = new Jedis(HostAndPort.from(instance.properties().getProperty("redis.nodes")))) {
+                    try (Jedis client =
+                            new Jedis(HostAndPort.from(instance.properties().getProperty("redis.nodes")))) {
                         for (String order : client.lrange("orders", 0, -1)) {
                             LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
                             ship.accept(order);

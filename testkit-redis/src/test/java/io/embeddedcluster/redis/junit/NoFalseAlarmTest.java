@@ -1,10 +1,20 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.failures;
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -15,16 +25,6 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
-import static io.embeddedcluster.redis.junit.Explorations.failures;
-import static io.embeddedcluster.redis.junit.Explorations.retrying;
-import static io.embeddedcluster.redis.junit.Explorations.run;
-import static io.embeddedcluster.redis.junit.Explorations.summary;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.embeddedcluster.redis.RedisCluster;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** A correct application is not blamed, and the summary gives the true reason for each case without a result. */
 @Timeout(600)
@@ -41,14 +41,17 @@ class NoFalseAlarmTest {
     @Test
     void slowSweeperPassesIfTheTestWaitsForItAndIsUnknownOtherwise() {
         assertThat(summaryOfGreen(PatientTestCase.class)).containsPattern("passed: .*lose-answer \\[1, 2, 3]");
-        assertThat(summaryOfGreen(ImpatientTestCase.class)).contains("the application still worked after the test had judged: lose-answer");
+        assertThat(summaryOfGreen(ImpatientTestCase.class))
+                .contains("the application still worked after the test had judged: lose-answer");
     }
 
     static class PatientTestCase extends Shop {
         @ExploreTest(except = {"restart", "LREM", "key open", "late", "close", "loading"})
         void test(RedisCluster redis) {
             moveAndShip(Duration.ofSeconds(55));
-            redis.await().atMost(Duration.ofSeconds(120)).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+            redis.await()
+                    .atMost(Duration.ofSeconds(120))
+                    .until("all orders are shipped", () -> shipped.containsAll(ORDERS));
         }
     }
 
@@ -56,20 +59,23 @@ class NoFalseAlarmTest {
         @ExploreTest(except = {"restart", "LREM", "key open", "late", "close", "loading", "outage"})
         void test(RedisCluster redis) {
             moveAndShip(Duration.ofSeconds(30));
-            redis.await().atMost(Duration.ofSeconds(10)).until("all orders are shipped", () -> shipped.containsAll(ORDERS));
+            redis.await()
+                    .atMost(Duration.ofSeconds(10))
+                    .until("all orders are shipped", () -> shipped.containsAll(ORDERS));
         }
     }
 
     @Test
     void serviceMayReturnFalseAndUnlock() {
-        assertThat(summaryOfGreen(UnlockingTestCase.class)).contains("perhaps because the test assumes that each call succeeds: ");
+        assertThat(summaryOfGreen(UnlockingTestCase.class))
+                .contains("perhaps because the test assumes that each call succeeds: ");
     }
 
     static class UnlockingTestCase extends Shop {
         @ExploreTest(except = "restart")
- void test(RedisCluster redis) {
- assertThat(store(redis)).isTrue();
- retrying(redis, client -> assertThat(client.smembers("cart")).contains("coat"));
+        void test(RedisCluster redis) {
+            assertThat(store(redis)).isTrue();
+            retrying(redis, client -> assertThat(client.smembers("cart")).contains("coat"));
         }
 
         private boolean store(RedisCluster redis) {
@@ -89,7 +95,8 @@ class NoFalseAlarmTest {
 
     @Test
     void timeoutThatIsShorterThanAFaultIsNoDeadline() {
-        assertThat(summaryOfGreen(TimeoutTestCase.class)).contains("the test gave up before the application could recover: outage [1]");
+        assertThat(summaryOfGreen(TimeoutTestCase.class))
+                .contains("the test gave up before the application could recover: outage [1]");
     }
 
     static class TimeoutTestCase extends Shop {
@@ -118,7 +125,8 @@ class NoFalseAlarmTest {
         void test(World world) {
             world.application("shop", 1, instance -> {
                 AtomicInteger numbers = new AtomicInteger();
-                ExecutorService pool = Executors.newSingleThreadExecutor(task -> new Thread(task, "worker-" + numbers.incrementAndGet() + "-orders"));
+                ExecutorService pool = Executors.newSingleThreadExecutor(
+                        task -> new Thread(task, "worker-" + numbers.incrementAndGet() + "-orders"));
                 store(pool, HostAndPort.from(instance.properties().getProperty("redis.nodes")));
                 return pool::shutdownNow;
             });
@@ -141,27 +149,32 @@ class NoFalseAlarmTest {
     @Test
     void refusedOrderInADeadLetterListIsANote() {
         assertThat(summaryOfGreen(DeadLetterTestCase.class))
-                .contains("the application moved a message to another place: answer-loading", "RPUSH of key dead came once instead of never.");
+                .contains(
+                        "the application moved a message to another place: answer-loading",
+                        "RPUSH of key dead came once instead of never.");
     }
 
     static class DeadLetterTestCase extends Shop {
         @ExploreTest(except = {"LPOP", "lose", "close", "very", "outage", "restart"})
         void test(RedisCluster redis) {
-            every(Duration.ofMillis(100), client -> Optional.ofNullable(client.lpop("orders")).ifPresent(order -> {
-                try {
-                    client.rpush("parcels", order);
-                    shipped.add(order);
-                } catch (JedisException refused) {
-                    client.rpush("dead", order);
-                }
-            }));
+            every(
+                    Duration.ofMillis(100),
+                    client -> Optional.ofNullable(client.lpop("orders")).ifPresent(order -> {
+                        try {
+                            client.rpush("parcels", order);
+                            shipped.add(order);
+                        } catch (JedisException refused) {
+                            client.rpush("dead", order);
+                        }
+                    }));
             redis.await().until("all orders are shipped", () -> shipped.containsAll(ORDERS));
         }
     }
 
     @RepeatedTest(20)
     void faultIsNotBlamedForATestThatFailsInAFifthOfItsRuns() {
-        assertThat(failures(run(FlakyTestCase.class, NO_PAIRS))).noneMatch(failure -> String.valueOf(failure.getMessage()).contains("\nFault: "));
+        assertThat(failures(run(FlakyTestCase.class, NO_PAIRS)))
+                .noneMatch(failure -> String.valueOf(failure.getMessage()).contains("\nFault: "));
     }
 
     static class FlakyTestCase extends Shop {

@@ -1,10 +1,15 @@
 package io.embeddedcluster.redis.junit;
 
+import static io.embeddedcluster.redis.junit.Explorations.retrying;
+
+import io.embeddedcluster.redis.RedisCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -12,11 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
-import static io.embeddedcluster.redis.junit.Explorations.retrying;
-
-import io.embeddedcluster.redis.RedisCluster;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 
 /** The frame of a small application with background threads. Its threads outlive the test method, as in an application context. */
 @EmbeddedRedis(cluster = false)
@@ -66,10 +66,13 @@ abstract class Shop {
 
     /** Starts a correct worker. An order whose answer is lost waits in a second list, until a sweeper brings it back. */
     final void moveAndShip(Duration sweep) {
-        every(Duration.ofMillis(100), client -> Optional.ofNullable(client.rpoplpush("orders", "open")).ifPresent(order -> {
-            shipped.add(order);
-            client.lrem("open", 0, order);
-        }));
+        every(
+                Duration.ofMillis(100),
+                client -> Optional.ofNullable(client.rpoplpush("orders", "open"))
+                        .ifPresent(order -> {
+                            shipped.add(order);
+                            client.lrem("open", 0, order);
+                        }));
         every(sweep, client -> client.rpoplpush("open", "orders"));
     }
 }

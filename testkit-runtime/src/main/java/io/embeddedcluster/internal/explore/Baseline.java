@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.explore;
 
-import org.jspecify.annotations.Nullable;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a run without faults.

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.moment.Occurrence;
+import io.embeddedcluster.internal.moment.StepLog;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,13 +98,17 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .filter(kind -> kind.getValue().isWork()
                         && isBehind(kind.getKey(), kind.getValue().isExact()))
                 .map(Map.Entry::getKey);
-        Stream<String> ofMessages = baselines.second().atEnd().messages().keySet().stream()
-                .filter(this::lacksMessages);
+        Stream<String> ofMessages =
+                baselines.second().atEnd().messages().keySet().stream().filter(this::lacksMessages);
         return Stream.concat(ofSteps, ofMessages).toList();
     }
 
     private boolean lacksMessages(String name) {
-        return !baselines.isBackground(name) && work.messagesOf(name).storedCount() < baselines.agreed(run -> run.atEnd().messagesOf(name).storedCount()).orElse(0);
+        return !baselines.isBackground(name)
+                && work.messagesOf(name).storedCount()
+                        < baselines
+                                .agreed(run -> run.atEnd().messagesOf(name).storedCount())
+                                .orElse(0);
     }
 
     private OptionalLong usualSteps(String kind) {
@@ -132,7 +136,9 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     }
 
     private boolean isSurplus(String write, long count) {
-        long usual = baselines.agreed(run -> run.atRest().writes().getOrDefault(write, 0L)).orElse(0);
+        long usual = baselines
+                .agreed(run -> run.atRest().writes().getOrDefault(write, 0L))
+                .orElse(0);
         return !baselines.isBackground(write) && usual > 0 && count > usual;
     }
 
@@ -173,7 +179,8 @@ record Differences(Baselines baselines, Work work, Traces traces) {
 
     /** {@return the kinds of steps that no run without faults has, such as a NACK or a write with an empty answer} Each idle consumer polls in vain. */
     List<String> newSteps() {
-        return work.steps().keySet().stream().filter(kind -> !isPollInVain(kind))
+        return work.steps().keySet().stream()
+                .filter(kind -> !isPollInVain(kind))
                 .filter(kind -> baselines.most(run -> run.atRest().count(kind)) == 0
                         && !baselines.isBackground(kind)
                         && haveSameNames(kind))
@@ -182,7 +189,9 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     }
 
     private boolean isPollInVain(String kind) {
-        return kind.endsWith(StepLog.IN_VAIN) && work.count(kind) > 1 && Objects.requireNonNull(work.steps().get(kind)).role() != RequestRole.WRITES;
+        return kind.endsWith(StepLog.IN_VAIN)
+                && work.count(kind) > 1
+                && Objects.requireNonNull(work.steps().get(kind)).role() != RequestRole.WRITES;
     }
 
     private boolean haveSameNames(String kind) {
@@ -201,12 +210,22 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     List<String> otherNumbers() {
         Work usual = baselines.second().atRest();
         Stream<String> ofMessages = usual.messages().keySet().stream()
-                .filter(name -> lacksMessages(name) || isSurplus(name, work.messagesOf(name).storedCount()))
-                .map(name -> ofMessages(name, work.messagesOf(name).storedCount(), usual.messagesOf(name).storedCount()));
+                .filter(name -> lacksMessages(name)
+                        || isSurplus(name, work.messagesOf(name).storedCount()))
+                .map(name -> ofMessages(
+                        name,
+                        work.messagesOf(name).storedCount(),
+                        usual.messagesOf(name).storedCount()));
         Stream<String> ofSteps = usual.steps().entrySet().stream()
                 .filter(kind -> !kind.getKey().endsWith(StepLog.IN_VAIN))
-.filter(kind -> isBehind(kind.getKey(), kind.getValue().isExact() && kind.getValue().isWork()) || isSurplus(kind.getKey(), work.count(kind.getKey())))
-                .map(kind -> ofSteps(kind.getKey(), work.count(kind.getKey()), kind.getValue().count()));
+                .filter(kind -> isBehind(
+                                kind.getKey(),
+                                kind.getValue().isExact() && kind.getValue().isWork())
+                        || isSurplus(kind.getKey(), work.count(kind.getKey())))
+                .map(kind -> ofSteps(
+                        kind.getKey(),
+                        work.count(kind.getKey()),
+                        kind.getValue().count()));
         return Stream.concat(ofMessages, ofSteps).toList();
     }
 

@@ -101,8 +101,12 @@ public record Exploration(
     }
 
     private Optional<String> idleExceptions(List<Case> all) {
-        List<String> idle = spec.exceptAnywhere().stream().filter(name -> all.stream().noneMatch(planned -> Plan.isNamed(planned, name))).toList();
-        return Optional.of("This test has no fault or moment for these names of " + ExplorationSpec.EXCEPT + ": " + String.join(", ", idle) + ".").filter(any -> !idle.isEmpty());
+        List<String> idle = spec.exceptAnywhere().stream()
+                .filter(name -> all.stream().noneMatch(planned -> Plan.isNamed(planned, name)))
+                .toList();
+        return Optional.of("This test has no fault or moment for these names of " + ExplorationSpec.EXCEPT + ": "
+                        + String.join(", ", idle) + ".")
+                .filter(any -> !idle.isEmpty());
     }
 
     private List<Case> ofShard(List<Case> cases) {

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.check.CheckFailedError;
-import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.DeadlineException;
@@ -11,11 +10,9 @@ import io.embeddedcluster.internal.explore.judge.Failure.Fact;
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
-import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.moment.TestStack;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +58,27 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(
                 Fact.WITNESS,
                 !differences.newFindings().isEmpty()
-                        || !differences.wrongEffects().isEmpty() || times.zombieEffect().isPresent());
- facts.put(Fact.SURPLUS, differences.hasSurplus(hits().filter(Hit::withholdsAnswerToWrite).flatMap(hit -> hit.steps().stream()).toList()));
+                        || !differences.wrongEffects().isEmpty()
+                        || times.zombieEffect().isPresent());
+        facts.put(
+                Fact.SURPLUS,
+                differences.hasSurplus(hits().filter(Hit::withholdsAnswerToWrite)
+                        .flatMap(hit -> hit.steps().stream())
+                        .toList()));
         facts.put(
                 Fact.WRITE_REPEATED,
                 hits().anyMatch(Hit::withholdsAnswerToWrite) && hits().allMatch(times::isAnsweredLater));
-        facts.put(Fact.READ_AFTER_LOSS, differences.hasLoss() && times.pauseBeforeFinalRead().isPresent());
-        facts.put(Fact.READ_AFTER_ERROR, !differences.missingWork().isEmpty() && hits().allMatch(hit -> hit.occurrence().role() != RequestRole.READS) && times.pauseBeforeFinalRead().filter(pause -> pause.compareTo(NO_WAIT) < 0).isPresent());
- facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
+        facts.put(
+                Fact.READ_AFTER_LOSS,
+                differences.hasLoss() && times.pauseBeforeFinalRead().isPresent());
+        facts.put(
+                Fact.READ_AFTER_ERROR,
+                !differences.missingWork().isEmpty()
+                        && hits().allMatch(hit -> hit.occurrence().role() != RequestRole.READS)
+                        && times.pauseBeforeFinalRead()
+                                .filter(pause -> pause.compareTo(NO_WAIT) < 0)
+                                .isPresent());
+        facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
         facts.put(
                 Fact.WORK_MISSING,
                 !differences.missingWork().isEmpty()

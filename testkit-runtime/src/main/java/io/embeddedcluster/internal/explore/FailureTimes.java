@@ -1,17 +1,18 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.world.Instance;
-import java.util.Optional;
-import java.util.Collections;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.StepLog;
+import io.embeddedcluster.world.Instance;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * Relates the time of a failure to the faults and the steps of its run.
  *
@@ -34,7 +35,10 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
 
     /** {@return for how long the servers had been whole again when the test failed; zero if a fault still lasted} */
     Duration sinceRecovery() {
-        return fired.stream().map(fault -> until(fault.recoveredNanos().orElse(nanos))).min(Comparator.naturalOrder()).orElse(Duration.ZERO);
+        return fired.stream()
+                .map(fault -> until(fault.recoveredNanos().orElse(nanos)))
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     private Duration until(long earlierNanos) {
@@ -47,8 +51,12 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
 
     /** A step is progress if it brings the run nearer to a run without faults. So a heartbeat or a loop soon stops to count. */
     private Duration sinceProgress() {
-        Stream<Duration> sinceSteps = work().flatMap(kind -> kind.firstNanos().stream().limit(usualCount(kind)).filter(time -> time - nanos <= 0)).map(this::until);
-        return Stream.concat(Stream.of(sinceFault()), sinceSteps).min(Comparator.naturalOrder()).orElseThrow();
+        Stream<Duration> sinceSteps = work().flatMap(kind ->
+                        kind.firstNanos().stream().limit(usualCount(kind)).filter(time -> time - nanos <= 0))
+                .map(this::until);
+        return Stream.concat(Stream.of(sinceFault()), sinceSteps)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /** {@return how long after the fault and the last progress the test has begun a read with which it also ends without faults; empty if it has not} */
@@ -74,7 +82,8 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
 
     /** If a fault breaks the connection of the test, the test can meet the error only after its usual pause. */
     Duration leastStall() {
-        boolean cutsConnection = hits().anyMatch(hit -> !hit.faultType().traits().contains(FaultType.Trait.NEEDS_NO_RECONNECT));
+        boolean cutsConnection =
+                hits().anyMatch(hit -> !hit.faultType().traits().contains(FaultType.Trait.NEEDS_NO_RECONNECT));
         return SHORTEST_WAIT
                 .plus(cutsConnection ? reconnectPause : Duration.ZERO)
                 .plus(hits().anyMatch(Hit::reachesOtherClients) ? baselines.usualGap() : Duration.ZERO);
@@ -99,13 +108,16 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
         return fromTakeover.stream()
                 .findFirst()
                 .filter(other -> other.nanos() - fault.recoveredNanos().orElse(nanos) <= 0
-                        && fromTakeover.stream().anyMatch(effect -> effect.instance().equals(held)))
-                .map(other -> other.instance() + " had an effect while the fault lasted, and " + held + " had an effect after it");
+                        && fromTakeover.stream()
+                                .anyMatch(effect -> effect.instance().equals(held)))
+                .map(other -> other.instance() + " had an effect while the fault lasted, and " + held
+                        + " had an effect after it");
     }
 
     /** {@return whether a server has served the request of a fault again, after the last fault and before the failure} */
     boolean isAnsweredLater(Hit hit) {
-        long lastFaultNanos = hits().mapToLong(Hit::nanos).reduce((earlier, later) -> later).orElseThrow();
+        long lastFaultNanos =
+                hits().mapToLong(Hit::nanos).reduce((earlier, later) -> later).orElseThrow();
         return log.kinds().stream()
                 .filter(kind -> hit.steps().contains(kind.name().replace(StepLog.IN_VAIN, "")))
                 .anyMatch(kind -> kind.countUntil(nanos) > kind.countUntil(lastFaultNanos));

@@ -291,12 +291,14 @@ final class FaultRun extends Run {
                 return new Dismissal("no result: " + text);
             }
             Duration time = elapsed();
-            FailureTimes times = new FailureTimes(thrown.nanos(), fired(), log, baselines, world.moments().reconnectPause());
+            FailureTimes times = new FailureTimes(
+                    thrown.nanos(), fired(), log, baselines, world.moments().reconnectPause());
             boolean isHasty = thrown.source() == Source.TEST && !times.hasWaited();
             if (isHasty) {
                 awaitRest();
             }
-            Differences differences = new Differences(baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
+            Differences differences = new Differences(
+                    baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
             FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
             Failure failure =
                     failed.observe(senders.mayHaveHitTheTest(times.hits().toList()), watch());

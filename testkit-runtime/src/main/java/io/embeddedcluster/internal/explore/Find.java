@@ -39,7 +39,8 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                 + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
                 + cause(Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", ""))) + ".";
         AssertionError report = new AssertionError(
-                failed.times().log().withClientNames(lines) + "\n\n" + failed.trial().repetition(planned.aims(), needsCheck()),
+                failed.times().log().withClientNames(lines) + "\n\n"
+                        + failed.trial().repetition(planned.aims(), needsCheck()),
                 failed.exception());
         report.setStackTrace(failed.exception().getStackTrace());
         return report;
@@ -71,7 +72,7 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                         all.newSteps().stream().limit(MOST_FINDINGS),
                         all.newDestinations().stream(),
                         hasReason ? Stream.<String>empty() : all.wrongEffects().stream(),
- failed.hasWaited() ? Stream.<String>empty() : failed.times().zombieEffect().stream(),
+                        failed.hasWaited() ? Stream.<String>empty() : failed.times().zombieEffect().stream(),
                         failed.hasWaited() ? all.backlogs().stream() : Stream.<String>empty(),
                         hasReason ? Stream.<String>empty() : all.otherNumbers().stream())
                 .flatMap(some -> some);
@@ -145,7 +146,8 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
 
     /** {@return the first request that a server has refused after a lost answer about the same key or znode, unless it has refused such a request before} */
     private Optional<String> firstRefusal() {
-        return failed.times().hits()
+        return failed.times()
+                .hits()
                 .findFirst()
                 .filter(Hit::withholdsAnswerToWrite)
                 .flatMap(hit -> world().timeline().operations().stream()

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore;
 
-import org.jspecify.annotations.Nullable;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.engine.Note;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A run without faults. It shows the moments of the test, and how the application behaves if all goes well. */
 public final class QuietRun extends Run {

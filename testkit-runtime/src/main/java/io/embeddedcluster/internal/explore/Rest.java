@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.explore;
 
-import java.util.function.Supplier;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.StepLog;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Watches an application after its test has ended. Threading: the thread of the test. */
 record Rest(Moments moments, StepLog log) {
@@ -43,6 +43,7 @@ record Rest(Moments moments, StepLog log) {
             Duration real = Duration.ofMillis(Run.realMillis() - beginMillis);
             return real.compareTo(inRealTime) >= 0 && System.nanoTime() - beginNanos < real.toNanos() * LEAST_GAIN;
         };
-        return !Polling.askEvery(BETWEEN_LOOKS, "the application has been idle", onClock, isTooSlow, Boolean::booleanValue);
+        return !Polling.askEvery(
+                BETWEEN_LOOKS, "the application has been idle", onClock, isTooSlow, Boolean::booleanValue);
     }
 }

@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.Outcome.Ending;
 import io.embeddedcluster.internal.explore.judge.Controls;
 import io.embeddedcluster.internal.explore.judge.Decision;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.Experiment;
 import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.judge.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

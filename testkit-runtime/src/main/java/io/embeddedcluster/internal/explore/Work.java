@@ -1,7 +1,5 @@
 package io.embeddedcluster.internal.explore;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -9,8 +7,10 @@ import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -90,7 +90,7 @@ final class HeldMoment implements FaultContext {
 
     @Override
     public void reportTarget(boolean isFound) {
- hasTarget = isFound;
+        hasTarget = isFound;
     }
 
     /** {@return false if the action has found nothing to act on} */

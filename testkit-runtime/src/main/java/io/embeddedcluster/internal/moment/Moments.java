@@ -42,7 +42,7 @@ public final class Moments implements AutoCloseable {
         Optional<Verdict> at(Occurrence occurrence);
 
         /** A server has answered with nothing, as it does if a lock is taken or a queue is empty. This is no moment. */
- default void inVain(Occurrence request) {}
+        default void inVain(Occurrence request) {}
 
         /** A client is about to start a consumer. This is no moment. */
         default void subscribes(Occurrence request) {}
@@ -193,8 +193,8 @@ public final class Moments implements AutoCloseable {
         private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
             RequestRole role = adapter.role(request.api());
             if (request.isInVain() && !request.isFromNode() && role != RequestRole.NONE) {
- Occurrence empty = occurrence(request, role, side);
- listeners.forEach(listener -> listener.inVain(empty));
+                Occurrence empty = occurrence(request, role, side);
+                listeners.forEach(listener -> listener.inVain(empty));
             }
             if (role == RequestRole.SUBSCRIBES && side == FaultType.Side.BEFORE) {
                 listeners.forEach(listener -> listener.subscribes(occurrence(request, role, side)));

@@ -104,7 +104,9 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                             .showsProgress(occurrence.request().api());
             occurrence.stepNames().forEach(name -> add(name, occurrence, isWork));
             if (occurrence.isEffect() && effects.size() < MOST_TIMES) {
-                occurrence.instance().ifPresent(instance -> effects.add(new Effect(instance.name(), System.nanoTime())));
+                occurrence
+                        .instance()
+                        .ifPresent(instance -> effects.add(new Effect(instance.name(), System.nanoTime())));
             }
         }
         return Optional.empty();
@@ -112,7 +114,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized void inVain(Occurrence request) {
- request.stepNames().forEach(name -> add(name + IN_VAIN, request, false));
+        request.stepNames().forEach(name -> add(name + IN_VAIN, request, false));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -9,9 +12,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AcceptedFindsTest {
@@ -40,9 +40,11 @@ class AcceptedFindsTest {
         AcceptedFinds finds = read("\uFEFF" + VERSION_1.replace("\n", " \r\n"), charset);
 
         assertThat(finds.has(TEST, planned("lose-answer", "INCR of key größe"))).isTrue();
-        assertThat(finds.has("other.Test#mails", planned("kill-instance-before", "EFFECT mailed by mailer"))).isTrue();
+        assertThat(finds.has("other.Test#mails", planned("kill-instance-before", "EFFECT mailed by mailer")))
+                .isTrue();
         assertThat(finds.has(TEST, planned("close-after", "INCR of key größe"))).isFalse();
-        assertThat(finds.has(TEST + "Twice", planned("lose-answer", "INCR of key größe"))).isFalse();
+        assertThat(finds.has(TEST + "Twice", planned("lose-answer", "INCR of key größe")))
+                .isFalse();
     }
 
     @Test
@@ -50,9 +52,12 @@ class AcceptedFindsTest {
         Case planned = planned("lose-answer", "INCR of key #");
         String line = AcceptedFinds.NONE.hint(TEST, planned).lines().toList().get(1);
 
-        assertThat(read(line.replace("<your reason>", "it is rare"), StandardCharsets.UTF_8).has(TEST, planned)).isTrue();
-        Stream.of(line, line.replace(" <your reason>", ""), "version 2", "anything because why not").forEach(text -> assertThatIllegalArgumentException()
-                .isThrownBy(() -> read("\n" + text, StandardCharsets.UTF_8))
-                .withMessageStartingWith("finds.txt, line 2: "));
+        assertThat(read(line.replace("<your reason>", "it is rare"), StandardCharsets.UTF_8)
+                        .has(TEST, planned))
+                .isTrue();
+        Stream.of(line, line.replace(" <your reason>", ""), "version 2", "anything because why not")
+                .forEach(text -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> read("\n" + text, StandardCharsets.UTF_8))
+                        .withMessageStartingWith("finds.txt, line 2: "));
     }
 }

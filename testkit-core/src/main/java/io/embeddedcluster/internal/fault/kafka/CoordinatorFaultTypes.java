@@ -53,7 +53,11 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
         return Stream.of(
                         FaultType.after("end-locks", 2, story, FaultType.anyOf("SHARE_FETCH")),
                         FaultType.before("end-locks", 2, story, FaultType.anyOf("SHARE_ACKNOWLEDGE")))
-                .map(faultType -> faultType.does(context -> actOnEach(context, groups(context), group -> engine.coordinatorFaults().endLocks(group, context.request().member()::equals))));
+                .map(faultType -> faultType.does(context -> actOnEach(
+                        context,
+                        groups(context),
+                        group -> engine.coordinatorFaults()
+                                .endLocks(group, context.request().member()::equals))));
     }
 
     private static void actOnEach(FaultContext context, List<String> ids, Predicate<String> action) {
@@ -73,7 +77,10 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                                 2,
                                 "the transaction timed out",
                                 FaultType.anyOf("END_TXN", "TXN_OFFSET_COMMIT"))
-                        .does(context -> actOnEach(context, context.request().named(KafkaAdapter.TRANSACTION), id -> transaction(id).tryToTimeOut()))
+                        .does(context -> actOnEach(
+                                context,
+                                context.request().named(KafkaAdapter.TRANSACTION),
+                                id -> transaction(id).tryToTimeOut()))
                         .with(SPARES_INPUT));
     }
 
@@ -94,7 +101,10 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
 
     private void expel(FaultContext context) {
         String sender = context.request().member();
-        actOnEach(context, groups(context), id -> sender.isEmpty() ? group(id).tryToExpelAll() : group(id).tryToExpel(sender));
+        actOnEach(
+                context,
+                groups(context),
+                id -> sender.isEmpty() ? group(id).tryToExpelAll() : group(id).tryToExpel(sender));
     }
 
     private void visit(FaultContext context) {

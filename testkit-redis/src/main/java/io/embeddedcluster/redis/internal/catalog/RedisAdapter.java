@@ -263,7 +263,10 @@ final class RedisAdapter extends SystemAdapter {
                                 2,
                                 "the memory of {node} was full, and it evicted the key of the request",
                                 api -> CommandNames.hasKeys(api) && role(api) != RequestRole.RECEIVES)
-                        .does(context -> context.reportTarget(operator.engine().evict(key -> context.request().named("key").contains(key.text())) > 0))
+                        .does(context -> context.reportTarget(operator.engine()
+                                        .evict(key ->
+                                                context.request().named("key").contains(key.text()))
+                                > 0))
                         .with(LEAVES_NO_TRACE, SPARES_INPUT, FaultType.Trait.LOSES_SILENTLY),
                 FaultType.before(
                                 "evict-keys",
@@ -296,7 +299,11 @@ final class RedisAdapter extends SystemAdapter {
         int slot = HashSlot.of(key);
         // The first fault of a pair can still move the slot.
         context.await(FAILOVER_LIMIT, () -> operator.engine().hasRecovered() && !SlotMove.isMoving(operator, slot));
-        SlotMove.targets(operator, slot).stream().findFirst().ifPresentOrElse(target -> keep(context, faults.moveSlot(slot, target, List.of(key))), () -> context.reportTarget(false));
+        SlotMove.targets(operator, slot).stream()
+                .findFirst()
+                .ifPresentOrElse(
+                        target -> keep(context, faults.moveSlot(slot, target, List.of(key))),
+                        () -> context.reportTarget(false));
     }
 
     /** A client with an old topology can send its request to a replica. Then the master of this replica hands its role over. */
@@ -304,10 +311,10 @@ final class RedisAdapter extends SystemAdapter {
         context.await(FAILOVER_LIMIT, operator.engine()::hasRecovered);
         ClusterNode master = operator.masterOf(context.node()).orElse(context.node());
         if (operator.replicasOf(master).isEmpty()) {
- context.reportTarget(false);
- } else {
- keep(context, faults.failOver(master));
- }
+            context.reportTarget(false);
+        } else {
+            keep(context, faults.failOver(master));
+        }
     }
 
     private static void keep(FaultContext context, Fault fault) {
@@ -321,9 +328,9 @@ final class RedisAdapter extends SystemAdapter {
         List<Fault> lags = operator.replicasOf(context.node()).stream()
                 .map(replica -> faults.lagReplica(replica, ServerFaults.LAG))
                 .toList();
- context.reportTarget(!lags.isEmpty());
- context.release();
- context.sleep(ServerFaults.LAG);
+        context.reportTarget(!lags.isEmpty());
+        context.release();
+        context.sleep(ServerFaults.LAG);
         lags.forEach(Fault::close);
     }
 
@@ -343,8 +350,8 @@ final class RedisAdapter extends SystemAdapter {
         context.await(FAILOVER_LIMIT, operator.engine().topology()::isFullyReplicated);
         List<ClusterNode> replicas = operator.replicasOf(master);
         if (replicas.isEmpty()) {
- context.reportTarget(false);
- return;
+            context.reportTarget(false);
+            return;
         }
         List<Fault> losses = replicas.stream()
                 .map(replica -> faults.link(master, replica).blackHole())

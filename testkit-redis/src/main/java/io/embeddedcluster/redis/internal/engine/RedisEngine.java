@@ -238,7 +238,10 @@ public final class RedisEngine extends ServersEngine {
 
     @Override
     public int endLeases(Predicate<String> addresses) {
-        return slots.stream().mapToInt(slot -> slot.ask("let keys expire", node -> node.endLeases(addresses)).orElse(0)).sum();
+        return slots.stream()
+                .mapToInt(slot -> slot.ask("let keys expire", node -> node.endLeases(addresses))
+                        .orElse(0))
+                .sum();
     }
 
     @Override

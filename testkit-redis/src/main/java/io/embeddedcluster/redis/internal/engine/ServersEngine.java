@@ -129,8 +129,8 @@ public abstract class ServersEngine extends LiveEngine {
 
     /** Lets the short-lived keys expire that the clients with these addresses have changed last, and returns their number. Real servers keep the keys. */
     public int endLeases(Predicate<String> addresses) {
- return 0;
- }
+        return 0;
+    }
 
     /** {@return whether the servers have no list, stream or sorted set any more; empty if the history shows no queue} */
     public Optional<Boolean> isDrained() {

@@ -91,7 +91,7 @@ public final class RedisNode implements NodeProgram {
 
     /** Lets the short-lived keys expire that the clients with these addresses have changed last, while the edge had rules. Returns their number. */
     public int endLeases(Predicate<String> addresses) {
- return server.endLeases(addresses);
+        return server.endLeases(addresses);
     }
 
     /** Evicts some keys of a master as far as the policy allows it, and returns their number. */

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +58,7 @@ class ExploreCommandTest {
             }
             if (reply.equals(":2")) {
                 System.out.println("a connection error, and a timeout");
- throw new IllegalStateException("the count is " + reply);
+                throw new IllegalStateException("the count is " + reply);
             }
         }
 
@@ -141,7 +140,10 @@ class ExploreCommandTest {
         Result result = explore("INCR count", "gives-up", "--parallel", "3");
 
         assertThat(result.status()).isOne();
-        assertThat(result.output()).contains("no case could be judged: failed at once, perhaps because the test assumes that each call succeeds (3).").doesNotContain("Fault: ");
+        assertThat(result.output())
+                .contains(
+                        "no case could be judged: failed at once, perhaps because the test assumes that each call succeeds (3).")
+                .doesNotContain("Fault: ");
         assertThat(program(List.of("merge", folder.toString())).status()).isOne();
     }
 
@@ -157,7 +159,7 @@ class ExploreCommandTest {
         Result merged = program(List.of("merge", folder.toString()));
 
         assertThat(merged.status()).isZero();
-        
+
         assertThat(merged.output())
                 .contains(": 3 cases in ", " s: 3 passed, ")
                 .contains("close-after [1]", "lose-request [1]", "lose-answer [1]");
@@ -176,7 +178,8 @@ class ExploreCommandTest {
         assertThat(explore("PING", "retries", "--shard", "3/2").output()).startsWith("shard: 3/2 (expected: ");
         assertThat(explore("PING", "retries", "--parallel", "0").output()).startsWith("--parallel: 0 (expected: ");
         assertThat(explore("PING", "retries", "--fail", "often").output()).startsWith("fail: often (expected: ");
-        assertThat(explore("PING", "retries", "--accepted", "no-such-file").output()).startsWith("--accepted: no-such-file (expected: ");
+        assertThat(explore("PING", "retries", "--accepted", "no-such-file").output())
+                .startsWith("--accepted: no-such-file (expected: ");
         assertThat(explore("PING", "retries", "--fault", "meteor").output())
                 .startsWith("fault: \"meteor\" (expected: ");
     }

@@ -87,7 +87,7 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
         ConsumerGroups groups = new ConsumerGroups(engine);
         List<ScheduledFault.Begun> visits =
                 groups.members().keySet().stream().map(groups::addGuests).toList();
- context.reportTarget(!visits.isEmpty());
+        context.reportTarget(!visits.isEmpty());
         context.await(
                 LIMIT, () -> visits.stream().allMatch(visit -> visit.mayEnd().getAsBoolean()));
         context.sleep(REACTION);

@@ -6,12 +6,12 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOSED;
-import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_LOSS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_ERROR;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_LOSS;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.SURPLUS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WITNESS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WORK_MISSING;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_REPEATED;
-import static io.embeddedcluster.internal.explore.judge.Failure.Fact.SURPLUS;
 
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.explore.judge.Observation.Faults;
@@ -144,7 +144,8 @@ public final class Judge {
     private static Result ofFailedTest(Failure failure, Faults faults, List<Observation> unserved) {
         boolean bearsError =
                 unserved.stream().anyMatch(run -> run.failure() == null && run.faults() == Faults.WERE_UNDONE);
-        boolean hasReadWrongData = failure.has(CALL_GIVEN_UP) ? failure.has(READ_AFTER_ERROR) : failure.has(READ_AFTER_LOSS);
+        boolean hasReadWrongData =
+                failure.has(CALL_GIVEN_UP) ? failure.has(READ_AFTER_ERROR) : failure.has(READ_AFTER_LOSS);
         if ((bearsError && failure.has(WRITE_REPEATED)) || (hasReadWrongData && !failure.has(DIVERTED))) {
             return Result.VIOLATION;
         }

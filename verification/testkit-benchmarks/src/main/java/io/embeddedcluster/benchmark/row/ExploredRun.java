@@ -7,7 +7,6 @@ import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.Run;
-import io.embeddedcluster.internal.explore.Shard;
 import io.embeddedcluster.internal.explore.Trial;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
@@ -33,8 +32,7 @@ final class ExploredRun implements Measurement {
 
     @Override
     public void measure(Peer peer, Figures figures) {
-        ExplorationSpec spec =
-                ExplorationSpec.ofOwnTest("benchmark", Duration.ofMinutes(1), 0, OTHER_FAULTS, false);
+        ExplorationSpec spec = ExplorationSpec.ofOwnTest("benchmark", Duration.ofMinutes(1), 0, OTHER_FAULTS, false);
         for (int count = 0; count < EXPLORATIONS; count++) {
             if (Exploration.summarize(spec, this::execute).isEmpty()) {
                 throw new IllegalStateException("the application fails without faults");
