@@ -50,7 +50,7 @@ class NoFalseAlarmTest {
         void test(RedisCluster redis) {
             moveAndShip(Duration.ofSeconds(55));
             redis.await()
-                    .atMost(Duration.ofSeconds(120))
+                    .atMost(Duration.ofMinutes(2))
                     .until("all orders are shipped", () -> shipped.containsAll(ORDERS));
         }
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The frame of a small application with background threads. Its threads outlive the test method, as in an application context. */
@@ -68,11 +69,14 @@ abstract class Shop {
     final void moveAndShip(Duration sweep) {
         every(
                 Duration.ofMillis(100),
-                client -> Optional.ofNullable(client.rpoplpush("orders", "open"))
-                        .ifPresent(order -> {
-                            shipped.add(order);
-                            client.lrem("open", 0, order);
-                        }));
-        every(sweep, client -> client.rpoplpush("open", "orders"));
+                client -> Optional.ofNullable(move(client, "orders", "open")).ifPresent(order -> {
+                    shipped.add(order);
+                    client.lrem("open", 0, order);
+                }));
+        every(sweep, client -> move(client, "open", "orders"));
+    }
+
+    private static String move(Jedis client, String from, String to) {
+        return client.lmove(from, to, ListDirection.RIGHT, ListDirection.LEFT);
     }
 }
