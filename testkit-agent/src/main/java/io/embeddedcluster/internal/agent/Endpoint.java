@@ -46,13 +46,19 @@ final class Endpoint {
     }
 
     static Endpoint of(FileDescriptor descriptor) {
-        Endpoint known = find(descriptor);
-        if (known != null && known.descriptor.equals(descriptor)) {
+        Endpoint known = findSame(descriptor);
+        if (known != null) {
             return known;
         }
         Endpoint made = new Endpoint(descriptor);
         OPEN.put(JdkInternals.number(descriptor), made);
         return made;
+    }
+
+    /** The operating system gives the number of a closed socket to the next socket. */
+    private static @Nullable Endpoint findSame(FileDescriptor descriptor) {
+        Endpoint known = find(descriptor);
+        return known != null && known.descriptor.equals(descriptor) ? known : null;
     }
 
     private static @Nullable Endpoint find(FileDescriptor descriptor) {
@@ -123,16 +129,16 @@ final class Endpoint {
 
     /** On Windows, another thread can close a socket before its write has returned. Such a socket must not count as open again. */
     static void addWritten(FileDescriptor descriptor, long byteCount) {
-        Endpoint open = find(descriptor);
-        if (open != null && open.descriptor.equals(descriptor)) {
+        Endpoint open = findSame(descriptor);
+        if (open != null) {
             open.writtenBytes.addAndGet(byteCount);
             open.isAnswerDue = true;
         }
     }
 
     static void addRead(FileDescriptor descriptor, long byteCount) {
-        Endpoint open = find(descriptor);
-        if (open != null && open.descriptor.equals(descriptor)) {
+        Endpoint open = findSame(descriptor);
+        if (open != null) {
             open.readBytes.addAndGet(byteCount);
             if (open.peer == null) {
                 open.lastReadRealNanos = System.nanoTime();

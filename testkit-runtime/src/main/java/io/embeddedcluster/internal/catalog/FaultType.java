@@ -40,7 +40,7 @@ public record FaultType(
         AFTER
     }
 
-    /** What an exploration must know about a fault. */
+    /** A property of a fault that an exploration must know. */
     public enum Trait {
         /** The moment must belong to an instance of an application. */
         NEEDS_INSTANCE,

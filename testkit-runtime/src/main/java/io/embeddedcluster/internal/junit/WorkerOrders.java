@@ -6,7 +6,7 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 
-/** What the test's JVM and its workers say to each other. */
+/** The messages between the test's JVM and its workers. */
 final class WorkerOrders {
 
     private WorkerOrders() {}

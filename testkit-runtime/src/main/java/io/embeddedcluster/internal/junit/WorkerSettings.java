@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the user has chosen about workers.
+ * The user's settings for workers.
  *
  * @param count empty if the testkit chooses
  */

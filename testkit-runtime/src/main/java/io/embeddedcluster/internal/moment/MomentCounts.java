@@ -37,7 +37,7 @@ public record MomentCounts(
     /** If one kind of request of one client has more subjects, all of them are one moment. */
     private static final int MOST_SUBJECTS = 6;
 
-    /** What a plan must know of a {@link FaultType}. */
+    /** The parts of a {@link FaultType} that a plan needs. */
     public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits)
             implements Serializable {
 

@@ -10,7 +10,7 @@ public final class Leftovers {
 
     private static final int MOST_THREADS = 300;
 
-    /** A shorter time does not tell a spinning thread from a thread that serves the runs. */
+    /** In a shorter time, a spinning thread looks like a thread that serves the runs. */
     private static final long SHORTEST_MILLIS = 500;
 
     /** A thread spins if it has had the processor for this part of the time. */

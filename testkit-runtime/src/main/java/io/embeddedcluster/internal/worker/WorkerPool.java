@@ -23,7 +23,7 @@ public final class WorkerPool {
     /** The pool of this JVM. */
     public static final WorkerPool SHARED = new WorkerPool();
 
-    /** What a worker needs beside a heap like the heap of this JVM. */
+    /** The memory that a worker needs beside a heap like the heap of this JVM. */
     private static final long OVERHEAD_BYTES = 400L << 20;
 
     /** Each further worker must become warm first, and an exploration has only about a hundred cases. */
