@@ -34,7 +34,7 @@ class ExplorationResultTest {
                                 + " because the test has no world.application; the link db, because no client has used it.");
         assertThat(summary(results))
                 .contains(
-                        "\nNote: after lose-answer at the middle INCR of key count, INCR of key count came 2 times instead of once.\n");
+                        "\nNote: after lose-answer at the middle INCR of key count, INCR of key count was handled 2 times instead of once.\n");
         assertThat(failures(run(CarelessTestCase.class, FAIL + "violation,note")))
                 .singleElement()
                 .asString()

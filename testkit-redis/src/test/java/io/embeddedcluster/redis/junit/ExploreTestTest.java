@@ -67,7 +67,7 @@ class ExploreTestTest {
                                                         "Fault: just after INCR of key count (call 1), the answer of redis-1 was lost with its connection."),
                                         line -> assertThat(line)
                                                 .isEqualTo(
-                                                        "Cause: this run differs from the runs without faults: INCR of key count came 2 times instead of once."),
+                                                        "Cause: this run differs from the runs without faults: INCR of key count was handled 2 times instead of once."),
                                         line -> assertThat(line).isEmpty(),
                                         line -> assertThat(line).startsWith("To repeat it"),
                                         line -> assertThat(line).isEmpty(),
@@ -215,9 +215,9 @@ class ExploreTestTest {
         assertThat(failures(direct)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
         assertThat(failures(asValue)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(asValue)).contains("assumes that each call succeeds: lose-answer [1]");
+        assertThat(summary(asValue)).contains("no witness of a bug: lose-answer [1]");
         assertThat(failures(hasty)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(hasty)).contains("the test gave up before the application could recover: outage [1]");
+        assertThat(summary(hasty)).contains("failed before the application could recover: outage [1]");
     }
 
     private static boolean isWithoutResult(Throwable failure) {
@@ -310,7 +310,7 @@ class ExploreTestTest {
 
         assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(results))
-                .contains("the test gave up before the application could recover: very-late-answer [1]");
+                .contains("failed before the application could recover: very-late-answer [1]");
     }
 
     @EmbeddedRedis(cluster = false)

@@ -82,7 +82,7 @@ class FoundBugsTest {
     @ValueSource(classes = {HeartbeatTestCase.class, OwnExceptionTestCase.class})
     void doubleCountIsAViolation(Class<?> testCase) {
         assertThat(explore(testCase))
-                .contains(" 1 violation, 0 deadlines, ", "INCR of key count came 2 times instead of once");
+                .contains(" 1 violation, 0 deadlines, ", "INCR of key count was handled 2 times instead of once");
     }
 
     static class HeartbeatTestCase extends Shop {

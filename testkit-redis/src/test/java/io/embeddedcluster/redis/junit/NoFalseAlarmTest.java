@@ -68,7 +68,7 @@ class NoFalseAlarmTest {
     @Test
     void serviceMayReturnFalseAndUnlock() {
         assertThat(summaryOfGreen(UnlockingTestCase.class))
-                .contains("perhaps because the test assumes that each call succeeds: ");
+                .contains("the servers have no witness of a bug: ");
     }
 
     static class UnlockingTestCase extends Shop {
@@ -96,7 +96,7 @@ class NoFalseAlarmTest {
     @Test
     void timeoutThatIsShorterThanAFaultIsNoDeadline() {
         assertThat(summaryOfGreen(TimeoutTestCase.class))
-                .contains("the test gave up before the application could recover: outage [1]");
+                .contains("failed before the application could recover: outage [1]");
     }
 
     static class TimeoutTestCase extends Shop {
@@ -151,7 +151,7 @@ class NoFalseAlarmTest {
         assertThat(summaryOfGreen(DeadLetterTestCase.class))
                 .contains(
                         "the application moved a message to another place: answer-loading",
-                        "RPUSH of key dead came once instead of never.");
+                        "RPUSH of key dead was handled once instead of never.");
     }
 
     static class DeadLetterTestCase extends Shop {

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import java.util.Comparator;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.history.RecordText;
@@ -36,20 +38,31 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .toList();
     }
 
+    /** A request counts if a server has handled it, whatever its answer was, and whether or not the client has got the answer. */
     private static String ofSteps(String kind, long count, long usual) {
+        boolean isRequest = !kind.startsWith(FaultType.EFFECT + " ") && !kind.startsWith(EdgeRequest.MESSAGE);
         if (count == 0) {
-            return kind + " never came";
+            return kind + (isRequest ? " was never handled" : " never came");
         }
-        String times = count == 1 ? "once" : count + " times";
-        return kind + " came "
-                + (usual == 0
-                        ? times + " instead of never"
-                        : (count < usual ? "only " : "") + times + " instead of " + (usual == 1 ? "once" : usual));
+        String verb = kind.endsWith(StepLog.IN_VAIN) || !isRequest ? " came " : " was handled ";
+        return kind + verb + numbers(count, usual);
+    }
+
+    private static String numbers(long count, long usual) {
+        return (count < usual ? "only " : "") + (count == 1 ? "once" : count + " times") + " instead of " + (usual == 0 ? "never" : usual == 1 ? "once" : usual);
+    }
+
+    /** The empty answers to a read are a kind of their own. */
+    private String ofOwnSteps(String kind, RequestRole role, long usual) {
+        if (kind.endsWith(StepLog.IN_VAIN) || (role != RequestRole.READS && role != RequestRole.RECEIVES)) {
+            return ofSteps(kind, work.count(kind), usual);
+        }
+        return kind + (work.count(kind) == 0 ? " never got data" : " got data " + numbers(work.count(kind), usual));
     }
 
     private static String ofMessages(String name, long count, long usual) {
-        return name + " got " + (count < usual ? "only " : "") + messages(count) + " instead of "
-                + (usual == 0 ? "none" : usual);
+        String some = count == 0 ? "no message" : (count < usual ? "only " : "") + messages(count);
+        return name + " got " + some + " instead of " + (usual == 0 ? "none" : usual);
     }
 
     private static String messages(long count) {
@@ -122,22 +135,22 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     }
 
     /**
-     * Returns whether a write, an effect or a message has come more often. If the heartbeats are not known, any write can be a heartbeat.
+     * Returns whether a write, an effect, a message or a delivery has come more often. If the heartbeats are not known, any write can be a heartbeat.
      *
      * @param withheld the kinds of the writes whose answer a fault has withheld; they count in any case
      */
     boolean hasSurplus(List<String> withheld) {
-        Map<String, Long> writes = work.writes();
-        return writes.keySet().stream()
+        Map<String, Long> writes = work.writesAndDeliveries();
+ return writes.keySet().stream()
                 .filter(name -> baselines.knowsBackground()
-                        || name.startsWith(FaultType.EFFECT + " ")
+                        || name.startsWith(FaultType.EFFECT + " ") || name.startsWith(EdgeRequest.MESSAGE + " ")
                         || withheld.stream().anyMatch(kind -> kind.equals(name) || kind.endsWith(" of " + name)))
                 .anyMatch(name -> isSurplus(name, writes.getOrDefault(name, 0L)));
     }
 
     private boolean isSurplus(String write, long count) {
         long usual = baselines
-                .agreed(run -> run.atRest().writes().getOrDefault(write, 0L))
+                .agreed(run -> run.atRest().writesAndDeliveries().getOrDefault(write, 0L))
                 .orElse(0);
         return !baselines.isBackground(write) && usual > 0 && count > usual;
     }
@@ -184,11 +197,10 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .filter(kind -> baselines.most(run -> run.atRest().count(kind)) == 0
                         && !baselines.isBackground(kind)
                         && haveSameNames(kind))
-                .map(kind -> ofSteps(kind, work.count(kind), 0))
-                .toList();
-    }
+                .map(kind -> ofOwnSteps(kind, Objects.requireNonNull(work.steps().get(kind)).role(), 0)).toList();
+ }
 
-    private boolean isPollInVain(String kind) {
+ private boolean isPollInVain(String kind) {
         return kind.endsWith(StepLog.IN_VAIN)
                 && work.count(kind) > 1
                 && Objects.requireNonNull(work.steps().get(kind)).role() != RequestRole.WRITES;
@@ -206,26 +218,21 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 == 1;
     }
 
-    /** {@return the usual steps, topics and queues with other numbers} */
-    List<String> otherNumbers() {
+    /**
+     * Returns the usual steps, topics and queues with other numbers. The counts of the topics and queues stand for the sends to them.
+     *
+     * @param first the kinds of steps that the faults have hit
+     */
+    List<String> otherNumbers(List<String> first) {
         Work usual = baselines.second().atRest();
         Stream<String> ofMessages = usual.messages().keySet().stream()
-                .filter(name -> lacksMessages(name)
-                        || isSurplus(name, work.messagesOf(name).storedCount()))
-                .map(name -> ofMessages(
-                        name,
-                        work.messagesOf(name).storedCount(),
-                        usual.messagesOf(name).storedCount()));
+                .filter(name -> lacksMessages(name) || isSurplus(name, work.messagesOf(name).storedCount()))
+                .map(name -> ofMessages(name, work.messagesOf(name).storedCount(), usual.messagesOf(name).storedCount()));
         Stream<String> ofSteps = usual.steps().entrySet().stream()
-                .filter(kind -> !kind.getKey().endsWith(StepLog.IN_VAIN))
-                .filter(kind -> isBehind(
-                                kind.getKey(),
-                                kind.getValue().isExact() && kind.getValue().isWork())
-                        || isSurplus(kind.getKey(), work.count(kind.getKey())))
-                .map(kind -> ofSteps(
-                        kind.getKey(),
-                        work.count(kind.getKey()),
-                        kind.getValue().count()));
+                .filter(kind -> !kind.getKey().endsWith(StepLog.IN_VAIN) && (kind.getValue().isExact() || kind.getValue().role() != RequestRole.SENDS))
+                .filter(kind -> isBehind(kind.getKey(), kind.getValue().isExact() && kind.getValue().isWork()) || isSurplus(kind.getKey(), work.count(kind.getKey())))
+                .sorted(Comparator.comparing(kind -> !first.contains(kind.getKey())))
+                .map(kind -> ofOwnSteps(kind.getKey(), kind.getValue().role(), kind.getValue().count()));
         return Stream.concat(ofMessages, ofSteps).toList();
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.moment.Senders;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.CauseCheck;
@@ -49,10 +50,9 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
     /**
      * Returns the failure.
      *
-     * @param mayHaveHitTheTest as {@link Senders} knows it
      * @param watchedUntilNanos until when the testkit has watched the application after the failure; empty if it has not
      */
-    Failure observe(boolean mayHaveHitTheTest, OptionalLong watchedUntilNanos) {
+    Failure observe(Senders senders, OptionalLong watchedUntilNanos) {
         boolean mayBeClosed = !trial.keepsApplication();
         Map<Fact, Boolean> facts = new EnumMap<>(Fact.class);
         facts.put(
@@ -89,9 +89,10 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                         && !differences.hasLoss()
                         && differences.backlogs().isEmpty());
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
-        facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
+        facts.put(Fact.RESUMED, times.stall().compareTo(times.sinceRecovery()) < 0);
+ facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
-        facts.put(Fact.HIT_THE_TEST, mayHaveHitTheTest || cameOutOfOwnCall());
+        facts.put(Fact.HIT_THE_TEST, senders.mayHaveHitTheTest(hits().toList()) || senders.mayHaveLostInput(hits().toList(), differences.missingWork()) || cameOutOfOwnCall());
         return new Failure(
                 source,
                 trial.symptom(exception),

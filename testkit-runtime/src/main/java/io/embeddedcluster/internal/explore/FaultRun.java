@@ -285,7 +285,7 @@ final class FaultRun extends Run {
 
         /** {@return the exception with which the run ends} */
         private Throwable fail(Thrown thrown) {
-            String text = firstLine(Find.words(thrown.exception()));
+            String text = Find.consequence(thrown.exception());
             if (thrown.source() == Source.NO_RESULT) {
                 end(Outcome.withoutResult(text));
                 return new Dismissal("no result: " + text);
@@ -301,7 +301,7 @@ final class FaultRun extends Run {
                     baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
             FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
             Failure failure =
-                    failed.observe(senders.mayHaveHitTheTest(times.hits().toList()), watch());
+                    failed.observe(senders, watch());
             Optional<Thrown> unusedLaterDeath = deadProcess();
             boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
             Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);

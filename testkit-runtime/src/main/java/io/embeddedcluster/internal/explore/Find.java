@@ -30,7 +30,7 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
      * @param when as in {@link Showing}
      */
     AssertionError report(Result result, String when) {
-        String[] parts = anomaly().map(story -> story.split(": ", 2)).orElse(new String[] {consequence()});
+        String[] parts = anomaly().map(story -> story.split(": ", 2)).orElse(new String[] {consequence(failed.exception())});
         String times = result == Result.DEADLINE
                 ? "The test gave up " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
                         + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
@@ -74,7 +74,7 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                         hasReason ? Stream.<String>empty() : all.wrongEffects().stream(),
                         failed.hasWaited() ? Stream.<String>empty() : failed.times().zombieEffect().stream(),
                         failed.hasWaited() ? all.backlogs().stream() : Stream.<String>empty(),
-                        hasReason ? Stream.<String>empty() : all.otherNumbers().stream())
+                        hasReason ? Stream.<String>empty() : all.otherNumbers(failed.times().hits().flatMap(hit -> hit.steps().stream()).toList()).stream())
                 .flatMap(some -> some);
     }
 
@@ -124,16 +124,15 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
     }
 
     /** {@return the message of a failed assertion or wait; for another exception, also its type} */
-    static String words(Throwable failure) {
+    private static String words(Throwable failure) {
         boolean speaksForItself = failure instanceof AssertionError
                 || failure instanceof ClusterStateException
                 || failure instanceof Dismissal;
         return (speaksForItself ? String.valueOf(failure.getMessage()) : failure.toString()).strip();
     }
 
-    /** A library for waits wraps the last failed assertion in a text that begins with the name of a lambda. */
-    private String consequence() {
-        Throwable exception = failed.exception();
+    /** {@return a failure in one line} A library for waits wraps the last failed assertion in a text that begins with the name of a lambda. */
+    static String consequence(Throwable exception) {
         Throwable told = !(exception instanceof AssertionError) && exception.getCause() instanceof AssertionError wrong
                 ? wrong
                 : exception;

@@ -135,6 +135,8 @@ public record Summary(
         byResult(rows).forEach((result, some) -> {
             if (result.category() == Result.Category.UNKNOWN) {
                 lines.add("  " + some.size() + " unknown: " + result.words());
+            } else if (result == Result.SPARED) {
+                lines.add("  " + some.size() + " not tried on purpose, because they would hit the input of the test");
             }
         });
         if (isWithoutResult()) {

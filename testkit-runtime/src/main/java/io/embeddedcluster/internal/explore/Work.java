@@ -86,6 +86,17 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
         return writes;
     }
 
+    /** {@return the {@link #writes}, and how often the servers have sent a message of each queue to a consumer} */
+    Map<String, Long> writesAndDeliveries() {
+        Map<String, Long> all = writes();
+        steps.forEach((name, some) -> {
+            if (some.role() == RequestRole.DELIVERS) {
+                all.put(name, (long) some.count());
+            }
+        });
+        return all;
+    }
+
     /** {@return the kinds of reads that have begun after the last kind of write} */
     List<String> finalReads() {
         List<String> reads = new ArrayList<>();

@@ -101,14 +101,9 @@ public record MomentCounts(
         return send.subjects().stream().anyMatch(subject -> targets.contains(Occurrence.general(subject.name())));
     }
 
-    /** {@return how often the servers have answered at a moment} */
-    public int answerCount(String moment) {
-        return Stream.of(widest, wide, ofAnyClient, bySubject)
-                .map(counts -> counts.get(moment))
-                .filter(Objects::nonNull)
-                .mapToInt(count -> count.moment().counts().getOrDefault(FaultType.Side.AFTER, 0))
-                .findFirst()
-                .orElse(0);
+    /** {@return how many requests with input of the test the servers have handled} */
+    int inputCount() {
+        return wide.values().stream().mapToInt(count -> count.moment().inputCalls().getOrDefault(FaultType.Side.AFTER, Set.of()).size()).sum();
     }
 
     /** {@return the moments of the application in this run, under the most exact names that another run has too} */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -60,6 +61,27 @@ public final class Senders implements Moments.Listener, AutoCloseable {
     /** {@return whether these faults may have lost or doubled a message or a write of the test itself} Threading: any thread but an event loop. */
     public boolean mayHaveHitTheTest(List<Hit> hits) {
         return hits.stream().anyMatch(hit -> hit.isOfTheTest() || hasHitInput(hit)) || hasTestLostMessage();
+    }
+
+    /**
+     * Returns whether a fault has broken the connection of the test before its input had arrived. The test and the application can share a connection.
+     *
+     * @param lacking the names of the topics, queues and steps that have got fewer messages than without faults
+     */
+    public synchronized boolean mayHaveLostInput(List<Hit> hits, List<String> lacking) {
+        List<Occurrence> input = sends.stream().filter(this::isInput).map(Send::occurrence).toList();
+        long handledCount = input.stream().filter(send -> send.side() == FaultType.Side.AFTER).count();
+        return handledCount < withoutFaults.inputCount()
+                && input.stream()
+                        .filter(send -> hits.stream().anyMatch(hit -> hit.reachesOtherClients() || hit.occurrence().request().peer().equals(send.request().peer())))
+                        .anyMatch(send -> lacking.stream().anyMatch(name -> mayLeadTo(send, name)));
+    }
+
+    private static boolean mayLeadTo(Occurrence send, String name) {
+        return send.stepNames().contains(name)
+                || send.subjects().stream()
+                        .map(subject -> new RequestSubject(subject.kind(), Occurrence.general(subject.name())))
+                        .anyMatch(subject -> send.member().adapter().mayLeadTo(subject, name.substring(name.indexOf(' ') + 1)));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.toxiproxy;
 
+import io.embeddedcluster.internal.fault.LinkInjector;
+import java.util.stream.Stream;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
@@ -23,6 +25,8 @@ final class ClusterRoute implements Route {
         up = faults.link(from, to);
         down = faults.link(to, from);
         both = faults.between(from, to);
+        // A proxy without toxics is no forgotten fault.
+        Stream.of(up, down, both).forEach(links -> ((LinkInjector) links).active().endChain());
     }
 
     /** The addresses of nodes cannot change. */

@@ -142,7 +142,7 @@ class ExploreCommandTest {
         assertThat(result.status()).isOne();
         assertThat(result.output())
                 .contains(
-                        "no case could be judged: failed at once, perhaps because the test assumes that each call succeeds (3).")
+                        "no case could be judged: failed without a wait, and the servers have no witness of a bug (3).")
                 .doesNotContain("Fault: ");
         assertThat(program(List.of("merge", folder.toString())).status()).isOne();
     }

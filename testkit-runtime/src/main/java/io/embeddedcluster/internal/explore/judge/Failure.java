@@ -36,7 +36,7 @@ public record Failure(
         WITNESS,
         /** The fault has withheld the answer to a write, and the server has answered this write again. */
         WRITE_REPEATED,
-        /** A write or an effect that is no heartbeat has come more often. */
+        /** A write, an effect or a delivery that is no heartbeat has come more often. */
         SURPLUS,
         /** The servers have lost an acknowledged write, and the test has come to the reads with which it ends. */
         READ_AFTER_LOSS,
@@ -50,7 +50,9 @@ public record Failure(
         DIVERTED,
         /** The application has gone on with its work after the failure. Only a watched run can show this. */
         LATE_WORK,
-        /** The test may have closed its application, so silence after the failure says nothing. */
+        /** The application has made progress after the servers had recovered. */
+ RESUMED,
+ /** The test may have closed its application, so silence after the failure says nothing. */
         MAY_BE_CLOSED,
         /** A check of effects has begun while the fault lasted. */
         CHECKED_EARLY,

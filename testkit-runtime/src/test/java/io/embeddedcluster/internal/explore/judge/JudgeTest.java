@@ -73,6 +73,7 @@ class JudgeTest {
             TEST           | STILL_LASTED | 0  | 0  | WITNESS                             | VIOLATION
             TEST           | STILL_LASTED | 4  | 0  | WITNESS MAY_BE_CLOSED               | FAULT_LASTED
             TEST           | WERE_UNDONE  | 7  | 2  | ''                                  | FAULT_LASTED
+            TEST           | WERE_UNDONE  | 7  | 0  | RESUMED                             | NO_WITNESS
             BROKEN_PROMISE | STILL_LASTED | 0  | 0  | MAY_BE_CLOSED                       | VIOLATION
             BROKEN_PROMISE | WERE_UNDONE  | 0  | 0  | HIT_THE_TEST                        | REACHED_THE_TEST
             DEAD_INSTANCE  | WERE_UNDONE  | 0  | 0  | ''                                  | VIOLATION
