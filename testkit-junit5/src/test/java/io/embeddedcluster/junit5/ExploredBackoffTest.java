@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.embeddedcluster.Cluster;
 import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
@@ -15,6 +16,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,20 +49,23 @@ class ExploredBackoffTest {
                 except = {"lose-answer", "OFFSET_COMMIT", "FETCH", "EFFECT"})
         void test(
                 World world,
+                Cluster cluster,
                 KafkaProducer<String, String> customer,
-                KafkaProducer<String, String> shop,
                 KafkaConsumer<String, String> consumer) {
             Effects<String> shipped = world.effects("shipped");
             customer.send(new ProducerRecord<>("carts", "a coat"));
             consumer.subscribe(List.of("carts", "orders"));
 
-            world.await().until("the order is shipped", () -> {
-                ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(20));
-                consumer.commitSync();
-                records.records("carts").forEach(cart -> place(shop));
-                records.records("orders").forEach(order -> shipped.add(order.value()));
-                return shipped.count() > 0;
-            });
+            try (KafkaProducer<String, String> shop =
+                    new KafkaProducer<>(cluster.clientProperties(), new StringSerializer(), new StringSerializer())) {
+                world.await().until("the order is shipped", () -> {
+                    ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(20));
+                    consumer.commitSync();
+                    records.records("carts").forEach(cart -> place(shop));
+                    records.records("orders").forEach(order -> shipped.add(order.value()));
+                    return shipped.count() > 0;
+                });
+            }
         }
 
         private static void place(KafkaProducer<String, String> shop) {

@@ -50,6 +50,7 @@ class ExploredTimeoutTest {
             world.application("shop", 1, instance -> {
                 KafkaProducer<String, String> shop =
                         new KafkaProducer<>(instance.properties(), new StringSerializer(), new StringSerializer());
+                shop.partitionsFor("parked"); // a callback must not wait for metadata
                 shop.send(new ProducerRecord<>("orders", "a coat"), (stored, failure) -> {
                     if (failure instanceof TimeoutException) {
                         shop.send(new ProducerRecord<>("parked", "a coat"));

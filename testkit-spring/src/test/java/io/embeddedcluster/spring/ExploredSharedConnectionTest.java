@@ -43,7 +43,8 @@ class ExploredSharedConnectionTest {
 
     @Test
     void secondDeliveryIsAWitness() {
-        assertThat(summary(OnceTestCase.class)).contains("  violation: ", "MESSAGE of queue deposits came 4 times instead of 3", " 0 deadlines, ");
+        assertThat(summary(OnceTestCase.class))
+                .contains("  violation: ", "MESSAGE of queue deposits came 4 times instead of 3", " 0 deadlines, ");
     }
 
     @Test
@@ -72,7 +73,9 @@ class ExploredSharedConnectionTest {
 
         final List<String> deposit(RabbitCluster rabbit) {
             DEPOSITS.forEach(deposit -> template.convertAndSend("deposits", deposit));
-            rabbit.await().atMost(Duration.ofSeconds(20)).until("all deposits are booked", () -> ledger.booked.containsAll(DEPOSITS));
+            rabbit.await()
+                    .atMost(Duration.ofSeconds(20))
+                    .until("all deposits are booked", () -> ledger.booked.containsAll(DEPOSITS));
             return ledger.booked;
         }
     }

@@ -74,7 +74,7 @@ class ExploredSpringTest {
                 .asString()
                 .contains(
                         "CounterTestCase#counts: ",
-                        " passed\n",
+                        " passed, 0 violations, 0 deadlines, ",
                         "\nFETCH of topic orders by client consumer-counting-#\n")
                 .doesNotContain("The cases run");
         assertThat(CONTEXT_COUNT).as("contexts outside of the workers").hasValue(1);

@@ -309,8 +309,7 @@ class ExploreTestTest {
         EngineExecutionResults results = run(ClosingTestCase.class, WITHOUT_WORKERS);
 
         assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(results))
-                .contains("failed before the application could recover: very-late-answer [1]");
+        assertThat(summary(results)).contains("failed before the application could recover: very-late-answer [1]");
     }
 
     @EmbeddedRedis(cluster = false)

@@ -15,7 +15,7 @@ record CommandOutput(List<String> lines) {
 
     /** How the test tools of Node, Python, Java, Go, Rust, Ruby and .NET report a failure. */
     private static final Pattern FAILURE = Pattern.compile(
-            "^\\s*[\\w.]*(Error|Exception)( \\[\\w+])?: |Assertion(Failed)?Error|^E +assert |expect\\(received\\)|Not equal:|assertion.* failed|ExpectationNotMet|Assert\\.\\w+\\(?\\)? [Ff]ail");
+            "(Error|Exception)( \\[\\w+])?: |Assertion(Failed)?Error|^E +assert |expect\\(received\\)|Not equal:|assertion.* failed|ExpectationNotMet|Assert\\.\\w+\\(?\\)? [Ff]ail");
 
     private static final int MOST_BYTES = 64 * 1024;
     private static final int SHOWN_LINES = 40;
@@ -44,7 +44,7 @@ record CommandOutput(List<String> lines) {
     private Optional<String> headline() {
         return lines.stream()
                 .filter(line -> FAILURE.matcher(line).find())
-                .findFirst()
+                .reduce((earlier, later) -> later)
                 .or(() -> lines.stream().reduce((earlier, later) -> later))
                 .map(String::strip);
     }

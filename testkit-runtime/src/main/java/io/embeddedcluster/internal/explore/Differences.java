@@ -1,13 +1,13 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.edge.EdgeRequest;
-import java.util.Comparator;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.StepLog;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,8 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     }
 
     private static String numbers(long count, long usual) {
-        return (count < usual ? "only " : "") + (count == 1 ? "once" : count + " times") + " instead of " + (usual == 0 ? "never" : usual == 1 ? "once" : usual);
+        return (count < usual ? "only " : "") + (count == 1 ? "once" : count + " times") + " instead of "
+                + (usual == 0 ? "never" : usual == 1 ? "once" : usual);
     }
 
     /** The empty answers to a read are a kind of their own. */
@@ -141,9 +142,10 @@ record Differences(Baselines baselines, Work work, Traces traces) {
      */
     boolean hasSurplus(List<String> withheld) {
         Map<String, Long> writes = work.writesAndDeliveries();
- return writes.keySet().stream()
+        return writes.keySet().stream()
                 .filter(name -> baselines.knowsBackground()
-                        || name.startsWith(FaultType.EFFECT + " ") || name.startsWith(EdgeRequest.MESSAGE + " ")
+                        || name.startsWith(FaultType.EFFECT + " ")
+                        || name.startsWith(EdgeRequest.MESSAGE + " ")
                         || withheld.stream().anyMatch(kind -> kind.equals(name) || kind.endsWith(" of " + name)))
                 .anyMatch(name -> isSurplus(name, writes.getOrDefault(name, 0L)));
     }
@@ -197,10 +199,12 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .filter(kind -> baselines.most(run -> run.atRest().count(kind)) == 0
                         && !baselines.isBackground(kind)
                         && haveSameNames(kind))
-                .map(kind -> ofOwnSteps(kind, Objects.requireNonNull(work.steps().get(kind)).role(), 0)).toList();
- }
+                .map(kind -> ofOwnSteps(
+                        kind, Objects.requireNonNull(work.steps().get(kind)).role(), 0))
+                .toList();
+    }
 
- private boolean isPollInVain(String kind) {
+    private boolean isPollInVain(String kind) {
         return kind.endsWith(StepLog.IN_VAIN)
                 && work.count(kind) > 1
                 && Objects.requireNonNull(work.steps().get(kind)).role() != RequestRole.WRITES;
@@ -226,13 +230,22 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     List<String> otherNumbers(List<String> first) {
         Work usual = baselines.second().atRest();
         Stream<String> ofMessages = usual.messages().keySet().stream()
-                .filter(name -> lacksMessages(name) || isSurplus(name, work.messagesOf(name).storedCount()))
-                .map(name -> ofMessages(name, work.messagesOf(name).storedCount(), usual.messagesOf(name).storedCount()));
+                .filter(name -> lacksMessages(name)
+                        || isSurplus(name, work.messagesOf(name).storedCount()))
+                .map(name -> ofMessages(
+                        name,
+                        work.messagesOf(name).storedCount(),
+                        usual.messagesOf(name).storedCount()));
         Stream<String> ofSteps = usual.steps().entrySet().stream()
-                .filter(kind -> !kind.getKey().endsWith(StepLog.IN_VAIN) && (kind.getValue().isExact() || kind.getValue().role() != RequestRole.SENDS))
-                .filter(kind -> isBehind(kind.getKey(), kind.getValue().isExact() && kind.getValue().isWork()) || isSurplus(kind.getKey(), work.count(kind.getKey())))
+                .filter(kind -> !kind.getKey().endsWith(StepLog.IN_VAIN)
+                        && (kind.getValue().isExact() || kind.getValue().role() != RequestRole.SENDS))
+                .filter(kind -> isBehind(
+                                kind.getKey(),
+                                kind.getValue().isExact() && kind.getValue().isWork())
+                        || isSurplus(kind.getKey(), work.count(kind.getKey())))
                 .sorted(Comparator.comparing(kind -> !first.contains(kind.getKey())))
-                .map(kind -> ofOwnSteps(kind.getKey(), kind.getValue().role(), kind.getValue().count()));
+                .map(kind -> ofOwnSteps(
+                        kind.getKey(), kind.getValue().role(), kind.getValue().count()));
         return Stream.concat(ofMessages, ofSteps).toList();
     }
 

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.moment.Senders;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.CauseCheck;
@@ -11,6 +10,7 @@ import io.embeddedcluster.internal.explore.judge.Failure.Fact;
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.Senders;
 import io.embeddedcluster.internal.moment.TestStack;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
@@ -90,9 +90,13 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                         && differences.backlogs().isEmpty());
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
         facts.put(Fact.RESUMED, times.stall().compareTo(times.sinceRecovery()) < 0);
- facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
+        facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
-        facts.put(Fact.HIT_THE_TEST, senders.mayHaveHitTheTest(hits().toList()) || senders.mayHaveLostInput(hits().toList(), differences.missingWork()) || cameOutOfOwnCall());
+        facts.put(
+                Fact.HIT_THE_TEST,
+                senders.mayHaveHitTheTest(hits().toList())
+                        || senders.mayHaveLostInput(hits().toList(), differences.missingWork())
+                        || cameOutOfOwnCall());
         return new Failure(
                 source,
                 trial.symptom(exception),

@@ -300,8 +300,7 @@ final class FaultRun extends Run {
             Differences differences = new Differences(
                     baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
             FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
-            Failure failure =
-                    failed.observe(senders, watch());
+            Failure failure = failed.observe(senders, watch());
             Optional<Thrown> unusedLaterDeath = deadProcess();
             boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
             Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);

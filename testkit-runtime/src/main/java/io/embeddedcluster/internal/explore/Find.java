@@ -30,7 +30,8 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
      * @param when as in {@link Showing}
      */
     AssertionError report(Result result, String when) {
-        String[] parts = anomaly().map(story -> story.split(": ", 2)).orElse(new String[] {consequence(failed.exception())});
+        String[] parts =
+                anomaly().map(story -> story.split(": ", 2)).orElse(new String[] {consequence(failed.exception())});
         String times = result == Result.DEADLINE
                 ? "The test gave up " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
                         + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
@@ -74,7 +75,14 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                         hasReason ? Stream.<String>empty() : all.wrongEffects().stream(),
                         failed.hasWaited() ? Stream.<String>empty() : failed.times().zombieEffect().stream(),
                         failed.hasWaited() ? all.backlogs().stream() : Stream.<String>empty(),
-                        hasReason ? Stream.<String>empty() : all.otherNumbers(failed.times().hits().flatMap(hit -> hit.steps().stream()).toList()).stream())
+                        hasReason
+                                ? Stream.<String>empty()
+                                : all
+                                        .otherNumbers(failed.times()
+                                                .hits()
+                                                .flatMap(hit -> hit.steps().stream())
+                                                .toList())
+                                        .stream())
                 .flatMap(some -> some);
     }
 

@@ -7,7 +7,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -103,7 +102,12 @@ public record MomentCounts(
 
     /** {@return how many requests with input of the test the servers have handled} */
     int inputCount() {
-        return wide.values().stream().mapToInt(count -> count.moment().inputCalls().getOrDefault(FaultType.Side.AFTER, Set.of()).size()).sum();
+        return wide.values().stream()
+                .mapToInt(count -> count.moment()
+                        .inputCalls()
+                        .getOrDefault(FaultType.Side.AFTER, Set.of())
+                        .size())
+                .sum();
     }
 
     /** {@return the moments of the application in this run, under the most exact names that another run has too} */

@@ -17,7 +17,9 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +172,9 @@ public final class Moments implements AutoCloseable {
         private final SystemAdapter adapter;
         private final String node;
 
+        /** The requests that a fault has refused. Some servers send the error as an answer, but they have not served the request. */
+        private final Set<EdgeRequest> refused = Collections.newSetFromMap(new IdentityHashMap<>());
+
         Requests(ClusterParts member, SystemAdapter adapter, String node) {
             this.member = member;
             this.adapter = adapter;
@@ -178,13 +183,18 @@ public final class Moments implements AutoCloseable {
 
         @Override
         public RequestVerdict onRequest(EdgeRequest request) {
-            return ask(request, FaultType.Side.BEFORE)
-                    .map(RequestVerdict.class::cast)
-                    .orElse(RequestVerdict.PASS);
+            Optional<Verdict> verdict = ask(request, FaultType.Side.BEFORE);
+            if (verdict.filter(Verdict.AnswerWithError.class::isInstance).isPresent()) {
+                refused.add(request);
+            }
+            return verdict.map(RequestVerdict.class::cast).orElse(RequestVerdict.PASS);
         }
 
         @Override
         public AnswerVerdict onAnswer(EdgeRequest request) {
+            if (!refused.isEmpty() && refused.remove(request)) {
+                return AnswerVerdict.PASS;
+            }
             return ask(request, FaultType.Side.AFTER)
                     .map(AnswerVerdict.class::cast)
                     .orElse(AnswerVerdict.PASS);

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.moment;
 
-import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.moment.SendLog.Send;
 import java.util.ArrayList;
@@ -69,11 +69,19 @@ public final class Senders implements Moments.Listener, AutoCloseable {
      * @param lacking the names of the topics, queues and steps that have got fewer messages than without faults
      */
     public synchronized boolean mayHaveLostInput(List<Hit> hits, List<String> lacking) {
-        List<Occurrence> input = sends.stream().filter(this::isInput).map(Send::occurrence).toList();
-        long handledCount = input.stream().filter(send -> send.side() == FaultType.Side.AFTER).count();
+        List<Occurrence> input =
+                sends.stream().filter(this::isInput).map(Send::occurrence).toList();
+        long handledCount = input.stream()
+                .filter(send -> send.side() == FaultType.Side.AFTER)
+                .count();
         return handledCount < withoutFaults.inputCount()
                 && input.stream()
-                        .filter(send -> hits.stream().anyMatch(hit -> hit.reachesOtherClients() || hit.occurrence().request().peer().equals(send.request().peer())))
+                        .filter(send -> hits.stream()
+                                .anyMatch(hit -> hit.reachesOtherClients()
+                                        || hit.occurrence()
+                                                .request()
+                                                .peer()
+                                                .equals(send.request().peer())))
                         .anyMatch(send -> lacking.stream().anyMatch(name -> mayLeadTo(send, name)));
     }
 
@@ -81,7 +89,8 @@ public final class Senders implements Moments.Listener, AutoCloseable {
         return send.stepNames().contains(name)
                 || send.subjects().stream()
                         .map(subject -> new RequestSubject(subject.kind(), Occurrence.general(subject.name())))
-                        .anyMatch(subject -> send.member().adapter().mayLeadTo(subject, name.substring(name.indexOf(' ') + 1)));
+                        .anyMatch(subject ->
+                                send.member().adapter().mayLeadTo(subject, name.substring(name.indexOf(' ') + 1)));
     }
 
     @Override

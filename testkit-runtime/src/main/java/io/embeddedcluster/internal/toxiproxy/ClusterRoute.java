@@ -1,13 +1,13 @@
 package io.embeddedcluster.internal.toxiproxy;
 
-import io.embeddedcluster.internal.fault.LinkInjector;
-import java.util.stream.Stream;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.internal.fault.LinkInjector;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A proxy for the links between two ends of a cluster. Its toxics are faults of the cluster, and healing the faults removes them. */
@@ -26,7 +26,8 @@ final class ClusterRoute implements Route {
         down = faults.link(to, from);
         both = faults.between(from, to);
         // A proxy without toxics is no forgotten fault.
-        Stream.of(up, down, both).forEach(links -> ((LinkInjector) links).active().endChain());
+        Stream.of(up, down, both)
+                .forEach(links -> ((LinkInjector) links).active().endChain());
     }
 
     /** The addresses of nodes cannot change. */

@@ -22,6 +22,9 @@ record ExploreDemo(Duration limit, long seed, PrintWriter out) {
     private static final int ORDER_COUNT = 10;
     private static final Duration SEARCH_LIMIT = Duration.ofMinutes(1);
 
+    /** The demo has real time, and each run that confirms the bug waits so long. */
+    private static final Duration WAIT = Duration.ofSeconds(7);
+
     /** {@return whether the exploration has found the bug, and nothing in the corrected consumer} */
     boolean run() {
         out.println("A consumer ships " + ORDER_COUNT
@@ -60,7 +63,7 @@ record ExploreDemo(Duration limit, long seed, PrintWriter out) {
         }
         world.application(
                 "shipper", 1, instance -> new Shipper(instance.properties(), commitsFirst, shipped.by(instance)));
-        world.await().until("all orders are shipped", () -> shipped.count() >= ORDER_COUNT);
+        world.await().atMost(WAIT).until("all orders are shipped", () -> shipped.count() >= ORDER_COUNT);
         shipped.check().atLeastOnce(Shipper.TOPIC);
     }
 }

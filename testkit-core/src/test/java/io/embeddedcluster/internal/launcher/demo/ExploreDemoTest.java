@@ -21,6 +21,9 @@ class ExploreDemoTest {
 
         assertThat(isAsExpected).as("%s", out).isTrue();
         assertThat(out.toString())
-                .contains("was never shipped. Found in run ", "shipper-1 was killed.", "Exploration of the shipper: ");
+                .contains(
+                        "was never shipped. The test gave up ",
+                        "shipper-1 was killed.",
+                        "Exploration of the shipper: ");
     }
 }

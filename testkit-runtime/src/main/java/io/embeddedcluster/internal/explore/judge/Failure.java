@@ -51,8 +51,8 @@ public record Failure(
         /** The application has gone on with its work after the failure. Only a watched run can show this. */
         LATE_WORK,
         /** The application has made progress after the servers had recovered. */
- RESUMED,
- /** The test may have closed its application, so silence after the failure says nothing. */
+        RESUMED,
+        /** The test may have closed its application, so silence after the failure says nothing. */
         MAY_BE_CLOSED,
         /** A check of effects has begun while the fault lasted. */
         CHECKED_EARLY,

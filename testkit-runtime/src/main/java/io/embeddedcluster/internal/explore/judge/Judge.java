@@ -8,8 +8,8 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOSED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_ERROR;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_LOSS;
-import static io.embeddedcluster.internal.explore.judge.Failure.Fact.SURPLUS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.RESUMED;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.SURPLUS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WITNESS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WORK_MISSING;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_REPEATED;
@@ -160,6 +160,8 @@ public final class Judge {
         if (failure.hasWaited()) {
             return undone(failure);
         }
-        return failure.sinceFault().compareTo(AT_ONCE) >= 0 && !failure.has(RESUMED) ? Result.FAULT_LASTED : Result.NO_WITNESS;
+        return failure.sinceFault().compareTo(AT_ONCE) >= 0 && !failure.has(RESUMED)
+                ? Result.FAULT_LASTED
+                : Result.NO_WITNESS;
     }
 }
