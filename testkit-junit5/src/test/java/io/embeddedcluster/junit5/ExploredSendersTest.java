@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** An exploration tells the sends of the test from the sends of the application, also on one topic. */
+/** An exploration separates the sends of the test from the sends of the application, also on one topic. */
 @Timeout(600)
 @Tag("comparison")
 @SuppressWarnings("FutureReturnValueIgnored") // Only a sender that ignores its result can lose a record unnoticed.

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** What the user learns about faults that have tested nothing. */
+/** The user learns about each fault that has tested nothing. */
 @Isolated("reads the standard error stream")
 class UnfiredFaultsTest {
 

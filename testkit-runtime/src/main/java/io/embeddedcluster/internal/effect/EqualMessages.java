@@ -40,7 +40,7 @@ public record EqualMessages<T>(List<T> messages, int leastCount, int dueCount) {
         return new EqualMessages<>(first, first.size(), first.size());
     }
 
-    /** {@return the messages that the history can tell apart among these stored messages, which are sorted by time} */
+    /** {@return the separate messages among these stored messages, which are sorted by time} */
     public static <T> EqualMessages<T> of(List<T> stored, Function<T, Origin> originOf, FaultTimes faults) {
         if (stored.size() < 2) {
             return asOne(stored);

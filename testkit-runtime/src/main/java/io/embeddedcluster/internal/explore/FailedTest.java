@@ -30,7 +30,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
 
     private static final int MOST_CAUSES = 20;
 
-    /** {@return where an exception of the test comes from} Only the testkit's own exceptions tell more than that the test has failed. */
+    /** {@return the source of an exception of the test} Any exception but the testkit's own only shows that the test has failed. */
     static Source sourceOf(Throwable exception) {
         if (exception instanceof CheckFailedError check) {
             if (check.result().anomalies().stream()

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tells the user about the faults of one cluster that have tested nothing: faults that never fired, and chains of calls that lack their last call.
+ * Reports the faults of one cluster that have tested nothing: faults that never fired, and chains of calls that lack their last call.
  * It speaks only at the end of a test or of the cluster, because a test can still ask a fault after it has closed the fault.
  *
  * <p>Threading: any thread.

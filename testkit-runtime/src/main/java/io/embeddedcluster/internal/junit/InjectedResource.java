@@ -19,7 +19,7 @@ public record InjectedResource(Object value, AutoCloseable closing) {
     }
 
     /**
-     * Tells explorations that this client belongs to the test, until it is closed.
+     * Marks this client as a client of the test for explorations, until it is closed.
      *
      * @param hasSent says whether a request comes from this client; any thread
      */

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the send of a record, which tells a copy from an equal record. */
+/** Finds the send of a record. The send shows whether an equal record is a copy. */
 final class RecordOrigins {
 
     private final Evidence evidence;

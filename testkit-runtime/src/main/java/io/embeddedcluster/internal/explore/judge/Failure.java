@@ -16,7 +16,7 @@ public record Failure(
         Source source, String symptom, Duration sinceFault, Duration stall, Duration leastStall, Set<Fact> facts)
         implements Serializable {
 
-    /** Where a failure comes from. */
+    /** The origin of a failure. */
     public enum Source {
         /** The test has thrown any exception, or its command has ended with a status other than 0. */
         TEST,

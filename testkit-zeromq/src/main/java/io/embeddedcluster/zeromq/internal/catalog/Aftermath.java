@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What became of a connection after a fault.
+ * The state of a connection after a fault.
  *
  * @param request at which the fault has come
  * @param later the newer connections of sockets with the same type and identity
