@@ -205,9 +205,9 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     }
 
     private boolean isPollInVain(String kind) {
+        RequestRole role = Objects.requireNonNull(work.steps().get(kind)).role();
         return kind.endsWith(StepLog.IN_VAIN)
-                && work.count(kind) > 1
-                && Objects.requireNonNull(work.steps().get(kind)).role() != RequestRole.WRITES;
+                && (role == RequestRole.RECEIVES || (role == RequestRole.READS && work.count(kind) > 1));
     }
 
     private boolean haveSameNames(String kind) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.CauseCheck;
@@ -92,11 +93,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(Fact.RESUMED, times.stall().compareTo(times.sinceRecovery()) < 0);
         facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
-        facts.put(
-                Fact.HIT_THE_TEST,
-                senders.mayHaveHitTheTest(hits().toList())
-                        || senders.mayHaveLostInput(hits().toList(), differences.missingWork())
-                        || cameOutOfOwnCall());
+        facts.put(Fact.HIT_THE_TEST, mayComeFromInput(senders) || cameOutOfOwnCall());
         return new Failure(
                 source,
                 trial.symptom(exception),
@@ -112,6 +109,19 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
 
     boolean hasWaited() {
         return source == Source.MISSING_EFFECT || (source == Source.TEST && times.hasWaited());
+    }
+
+    /** A lost or doubled input explains a missing or doubled effect, but not an effect of an aborted message, or a wrong order. */
+    private boolean mayComeFromInput(Senders senders) {
+        boolean isWrongWithAnyInput = exception instanceof CheckFailedError check
+                && check.result().anomalies().stream()
+                        .map(Anomaly::name)
+                        .anyMatch(name -> name.endsWith("-effect")
+                                && !name.equals(CauseCheck.MISSING)
+                                && !name.equals(CauseCheck.DOUBLED));
+        List<Hit> hits = hits().toList();
+        return !isWrongWithAnyInput
+                && (senders.mayHaveHitTheTest(hits) || senders.mayHaveLostInput(hits, differences.missingWork()));
     }
 
     /** A wait can name the last error of a client as its cause, although the application has then failed for a long time. */
