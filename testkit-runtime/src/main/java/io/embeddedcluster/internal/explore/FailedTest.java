@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +56,9 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
      */
     Failure observe(Senders senders, OptionalLong watchedUntilNanos) {
         boolean mayBeClosed = !trial.keepsApplication();
+        List<String> missingWork = differences.missingWork();
+        boolean hasBacklog = !differences.backlogs().isEmpty();
+        Optional<Duration> pauseBeforeFinalRead = times.pauseBeforeFinalRead();
         Map<Fact, Boolean> facts = new EnumMap<>(Fact.class);
         facts.put(
                 Fact.WITNESS,
@@ -69,31 +73,22 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(
                 Fact.WRITE_REPEATED,
                 hits().anyMatch(Hit::withholdsAnswerToWrite) && hits().allMatch(times::isAnsweredLater));
-        facts.put(
-                Fact.READ_AFTER_LOSS,
-                differences.hasLoss() && times.pauseBeforeFinalRead().isPresent());
+        facts.put(Fact.READ_AFTER_LOSS, differences.hasLoss() && pauseBeforeFinalRead.isPresent());
         facts.put(
                 Fact.READ_AFTER_ERROR,
-                !differences.missingWork().isEmpty()
+                !missingWork.isEmpty()
                         && hits().allMatch(hit -> hit.occurrence().role() != RequestRole.READS)
-                        && times.pauseBeforeFinalRead()
+                        && pauseBeforeFinalRead
                                 .filter(pause -> pause.compareTo(NO_WAIT) < 0)
                                 .isPresent());
         facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
-        facts.put(
-                Fact.WORK_MISSING,
-                !differences.missingWork().isEmpty()
-                        || (mayBeClosed && !differences.backlogs().isEmpty()));
-        facts.put(
-                Fact.DIVERTED,
-                !differences.newDestinations().isEmpty()
-                        && !differences.hasLoss()
-                        && differences.backlogs().isEmpty());
+        facts.put(Fact.WORK_MISSING, !missingWork.isEmpty() || (mayBeClosed && hasBacklog));
+        facts.put(Fact.DIVERTED, !differences.newDestinations().isEmpty() && !differences.hasLoss() && !hasBacklog);
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
         facts.put(Fact.RESUMED, times.stall().compareTo(times.sinceRecovery()) < 0);
         facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
-        facts.put(Fact.HIT_THE_TEST, mayComeFromInput(senders) || cameOutOfOwnCall());
+        facts.put(Fact.HIT_THE_TEST, mayComeFromInput(senders, missingWork) || cameOutOfOwnCall());
         return new Failure(
                 source,
                 trial.symptom(exception),
@@ -112,7 +107,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
     }
 
     /** A lost or doubled input explains a missing or doubled effect, but not an effect of an aborted message, or a wrong order. */
-    private boolean mayComeFromInput(Senders senders) {
+    private boolean mayComeFromInput(Senders senders, List<String> missingWork) {
         boolean isWrongWithAnyInput = exception instanceof CheckFailedError check
                 && check.result().anomalies().stream()
                         .map(Anomaly::name)
@@ -120,8 +115,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                                 && !name.equals(CauseCheck.MISSING)
                                 && !name.equals(CauseCheck.DOUBLED));
         List<Hit> hits = hits().toList();
-        return !isWrongWithAnyInput
-                && (senders.mayHaveHitTheTest(hits) || senders.mayHaveLostInput(hits, differences.missingWork()));
+        return !isWrongWithAnyInput && (senders.mayHaveHitTheTest(hits) || senders.mayHaveLostInput(hits, missingWork));
     }
 
     /** A wait can name the last error of a client as its cause, although the application has then failed for a long time. */

@@ -188,6 +188,7 @@ final class FaultRun extends Run {
                 if (ofTest.isEmpty() && ofFaults.isEmpty()) {
                     awaitRest();
                 }
+                takeDeaths();
                 Optional<Thrown> thrown =
                         deadProcess().or(() -> ofFaults).or(() -> ofTest).or(this::brokenPromise);
                 if (thrown.isPresent()) {
@@ -238,8 +239,11 @@ final class FaultRun extends Run {
         }
 
         /** Takes the deaths of all applications, so that neither the check nor the end of the world reports them. */
-        private Optional<Thrown> deadProcess() {
+        private void takeDeaths() {
             world.moments().applications().forEach(application -> deaths.addAll(application.takeDeaths()));
+        }
+
+        private Optional<Thrown> deadProcess() {
             return deaths.stream()
                     .filter(InstanceFailure::isEndOfProcess)
                     .findFirst()
@@ -301,7 +305,7 @@ final class FaultRun extends Run {
                     baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
             FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
             Failure failure = failed.observe(senders, watch());
-            Optional<Thrown> unusedLaterDeath = deadProcess();
+            takeDeaths();
             boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
             Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);
             Observed observed = new Observed(observation, failed.signature(), differences.newDestinations(), time);

@@ -24,7 +24,7 @@ record Rest(Moments moments, StepLog log) {
 
     /** Waits until this many members and sessions are back, and the application is quiet. */
     void await(int population) {
-        if (population > 0 && !moments.areBack(population)) {
+        if (population > 0) {
             Polling.await("the clients are back", RETURN_LIMIT, () -> moments.areBack(population));
         }
         long beginNanos = System.nanoTime();

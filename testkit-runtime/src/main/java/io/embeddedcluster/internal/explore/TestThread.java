@@ -75,7 +75,7 @@ final class TestThread implements AutoCloseable {
         }
     }
 
-    /** {@return where the test waited; empty if the testkit has not interrupted it} */
+    /** {@return the stack of the test at the first interrupt; empty if the testkit has not interrupted it} */
     synchronized Optional<StackTraceElement[]> interruptedAt() {
         return interruptNanos.isEmpty() ? Optional.empty() : Optional.of(place);
     }

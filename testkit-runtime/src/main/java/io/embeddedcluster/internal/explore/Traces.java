@@ -46,13 +46,13 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
     }
 
     static Traces of(JoinedWorld world) {
-        Set<Finding> ofChecks =
-                Set.copyOf(world.members().get(0).engine().effects().findings());
+        Set<String> ofChecks = world.members().get(0).engine().effects().findings().stream()
+                .map(Finding::story)
+                .collect(Collectors.toSet());
         Map<String, String> findings = new LinkedHashMap<>();
         world.members().stream()
                 .flatMap(member -> world.timeline().findingsOf(member, true).stream())
-                .filter(finding -> finding.status() != Finding.Status.UNKNOWN
-                        && ofChecks.stream().noneMatch(own -> own.story().equals(finding.story())))
+                .filter(finding -> finding.status() != Finding.Status.UNKNOWN && !ofChecks.contains(finding.story()))
                 .sorted(Comparator.comparingLong(Finding::endMicros))
                 .forEach(finding -> findings.putIfAbsent(
                         finding.name() + " " + Occurrence.general(finding.subject()), finding.story()));

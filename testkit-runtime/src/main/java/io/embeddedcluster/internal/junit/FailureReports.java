@@ -35,10 +35,10 @@ abstract class FailureReports
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         Optional<Run> run = JunitTrial.takeRun(context);
-        throw (run.isEmpty()
-                        ? Optional.of(withCluster(context, failure))
-                        : finish(run.get(), context, Optional.of(failure)))
-                .orElse(failure);
+        if (run.isEmpty()) {
+            throw withCluster(context, failure);
+        }
+        throw finish(run.get(), context, Optional.of(failure)).orElse(failure);
     }
 
     /** The run of an exploration can fail although its test method has passed. */

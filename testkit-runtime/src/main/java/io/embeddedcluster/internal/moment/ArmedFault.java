@@ -56,7 +56,7 @@ public final class ArmedFault implements Moments.Listener {
     private volatile @Nullable RuntimeException problem;
 
     /**
-     * Where a fault comes.
+     * One fault at one occurrence of a moment.
      *
      * @param call the number of the occurrence, from 1
      */

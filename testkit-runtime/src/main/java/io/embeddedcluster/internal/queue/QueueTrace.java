@@ -105,7 +105,7 @@ final class QueueTrace {
     }
 
     /**
-     * Returns where an equal message has gone after the first step of a message, as the end of its fate. A dead letter can have more fields.
+     * Names the queue that has got an equal message after the first step of a message, as the end of its fate. A dead letter can have more fields.
      *
      * @param all the events of all queues
      */
