@@ -120,8 +120,8 @@ public final class ClusterAwait implements Await {
         if (!isTrue) {
             String shown = state.get();
             throw new TestkitException(
-                    "waited " + timeout + " until " + what + ", in vain\n" + shown + (shown.isEmpty() ? "" : "\n")
-                            + cluster.describe(),
+                    "waited " + Durations.words(timeout) + " until " + what + ", in vain\n" + shown
+                            + (shown.isEmpty() ? "" : "\n") + cluster.describe(),
                     new DeadlineException());
         }
     }

@@ -91,7 +91,7 @@ class CommittedRecordsTest {
         assertThatThrownBy(soon::visible)
                 .isInstanceOf(TestkitException.class)
                 .hasMessageStartingWith(
-                        "waited PT0.001S until each partition of topic single has a leader that runs and knows"
+                        "waited 0.001 s until each partition of topic single has a leader that runs and knows"
                                 + " all that is committed, in vain\n")
                 .hasMessageMatching("(?s).*" + leader + " +" + leader.address() + " +down.*");
     }

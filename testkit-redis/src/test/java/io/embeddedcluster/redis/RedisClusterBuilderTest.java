@@ -33,7 +33,7 @@ class RedisClusterBuilderTest {
             redis.await().isFullyReplicated();
             redis.node(1).kill();
             assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(20)).isServed())
-                    .hasMessageStartingWith("waited PT0.02S until all keys are served, in vain\ncluster: seed=");
+                    .hasMessageStartingWith("waited 0.02 s until all keys are served, in vain\ncluster: seed=");
         }
     }
 

@@ -52,7 +52,8 @@ public record ConditionAwait(
         });
         if (!isTrue) {
             throw new ClusterStateException(
-                    "waited " + timeout + " until " + what + ", in vain\n" + state.get(), new DeadlineException());
+                    "waited " + Durations.words(timeout) + " until " + what + ", in vain\n" + state.get(),
+                    new DeadlineException());
         }
     }
 }
