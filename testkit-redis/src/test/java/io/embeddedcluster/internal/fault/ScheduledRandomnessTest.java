@@ -2,7 +2,9 @@ package io.embeddedcluster.internal.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.redis.RedisCluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,19 @@ class ScheduledRandomnessTest {
             assertThat(lostAnswers(redis, choices)).isNotEqualTo(first);
             assertThat(lostAnswers(redis, choices(redis, 2))).isNotEqualTo(first);
             assertThat(lostAnswers(redis, choices(redis, 1))).isEqualTo(first);
+        }
+    }
+
+    @Test
+    void seedDrawsFromTheCatalogueInTheOrderOfTheKinds() {
+        try (RedisCluster redis = RedisCluster.builder().start()) {
+            assertThat(ClusterParts.of(redis).target().supported(ApplicationFault.ANY))
+                    .extracting(FaultType.Draw::kind)
+                    .containsExactly(
+                            ApplicationFault.LAG_REPLICA,
+                            ApplicationFault.MOVE_SLOT,
+                            ApplicationFault.FAIL_OVER,
+                            ApplicationFault.OUTAGE);
         }
     }
 

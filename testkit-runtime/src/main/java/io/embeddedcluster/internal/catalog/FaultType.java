@@ -1,14 +1,18 @@
 package io.embeddedcluster.internal.catalog;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /**
- * One thing that production can do at a moment. Without a verdict, the request, response or effect waits until the action releases it or ends.
+ * One thing that production can do to an application. An exploration aims it at a moment, and a schedule draws a subject for it.
+ * Without a verdict, the request, response or effect waits until the action releases it or ends.
  *
  * @param name as users type it
  * @param rank an exploration tries low ranks first; 1 to 9
@@ -17,6 +21,7 @@ import java.util.function.Predicate;
  * @param requests narrows {@code apis} down to single requests; any thread
  * @param verdict must suit the side
  * @param action runs on a thread of its own, and undoes all that it has done before it ends
+ * @param draw empty if no schedule has this fault
  */
 public record FaultType(
         String name,
@@ -27,7 +32,8 @@ public record FaultType(
         Predicate<EdgeRequest> requests,
         Optional<Verdict> verdict,
         Optional<Consumer<FaultContext>> action,
-        Set<Trait> traits) {
+        Set<Trait> traits,
+        Optional<Draw> draw) {
 
     /** Stands for the name of the request if the moment is an effect of the application. */
     public static final String EFFECT = "EFFECT";
@@ -57,19 +63,53 @@ public record FaultType(
         /** The first occurrence shows as much as a later one, and it comes however the client batches its messages. So it is tried first. */
         SUITS_FIRST_CALL,
         /** No plan has this fault. It replaces a longer fault that has used up the wait of a test. */
-        ONLY_IN_DOUBT
+        ONLY_IN_DOUBT,
+        /** The fault has no moment. */
+        ONLY_IN_SCHEDULES
     }
+
+    /**
+     * How a schedule aims a fault.
+     *
+     * @param kind the name of the fault in a schedule
+     * @param subject what the fault needs, as in {@code an open transaction}
+     * @param attempt injects the fault into a subject that the random numbers select; returns empty if the cluster has no subject at present
+     */
+    public record Draw(ApplicationFault kind, String subject, Function<RandomGenerator, Optional<Begun>> attempt) {}
 
     /** {@return a fault before a request or an effect, which does nothing yet} */
     public static FaultType before(String name, int rank, String story, Predicate<String> apis) {
         return new FaultType(
-                name, Side.BEFORE, rank, story, apis, any -> true, Optional.empty(), Optional.empty(), Set.of());
+                name,
+                Side.BEFORE,
+                rank,
+                story,
+                apis,
+                any -> true,
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                Optional.empty());
     }
 
     /** {@return a fault after a request or an effect, which does nothing yet} */
     public static FaultType after(String name, int rank, String story, Predicate<String> apis) {
         return new FaultType(
-                name, Side.AFTER, rank, story, apis, any -> true, Optional.empty(), Optional.empty(), Set.of());
+                name,
+                Side.AFTER,
+                rank,
+                story,
+                apis,
+                any -> true,
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                Optional.empty());
+    }
+
+    /** {@return a fault that only {@link #scheduledAs} can aim} */
+    public static FaultType withoutMoment(String name) {
+        return before(name, 9, "", anyOf()).with(Trait.ONLY_IN_SCHEDULES);
     }
 
     /** {@return a test for these names of requests} */
@@ -79,21 +119,37 @@ public record FaultType(
 
     /** {@return this fault for only some of the requests with its names} */
     public FaultType onlyAt(Predicate<EdgeRequest> some) {
-        return new FaultType(name, side, rank, story, apis, some, verdict, action, traits);
+        return new FaultType(name, side, rank, story, apis, some, verdict, action, traits, draw);
     }
 
     /** {@return this fault with a verdict} */
     public FaultType decides(Verdict decision) {
-        return new FaultType(name, side, rank, story, apis, requests, Optional.of(decision), action, traits);
+        return new FaultType(name, side, rank, story, apis, requests, Optional.of(decision), action, traits, draw);
     }
 
     /** {@return this fault with an action} */
     public FaultType does(Consumer<FaultContext> steps) {
-        return new FaultType(name, side, rank, story, apis, requests, verdict, Optional.of(steps), traits);
+        return new FaultType(name, side, rank, story, apis, requests, verdict, Optional.of(steps), traits, draw);
     }
 
     /** {@return this fault with these traits} */
     public FaultType with(Trait... all) {
-        return new FaultType(name, side, rank, story, apis, requests, verdict, action, Set.of(all));
+        return new FaultType(name, side, rank, story, apis, requests, verdict, action, Set.of(all), draw);
+    }
+
+    /** {@return this fault with a {@link Draw}} */
+    public FaultType scheduledAs(
+            ApplicationFault kind, String subject, Function<RandomGenerator, Optional<Begun>> attempt) {
+        return new FaultType(
+                name,
+                side,
+                rank,
+                story,
+                apis,
+                requests,
+                verdict,
+                action,
+                traits,
+                Optional.of(new Draw(kind, subject, attempt)));
     }
 }

@@ -116,6 +116,11 @@ public class SystemAdapter {
         return List.of();
     }
 
+    /** {@return the name of the thread from which the usual client sends this request, if the name has the id of the client} Threading: any thread. */
+    public Optional<String> sendingThread(EdgeRequest request) {
+        return Optional.empty();
+    }
+
     /** {@return whether a message to this subject can end up in the topic or queue with this name} Threading: any thread. */
     public boolean mayLeadTo(RequestSubject target, String queue) {
         return target.name().equals(queue);
@@ -131,7 +136,7 @@ public class SystemAdapter {
         return Duration.ZERO;
     }
 
-    /** {@return the faults that only this system has, as far as its engine can inject them} */
+    /** {@return the faults that only this system has, as far as its engine can inject them} Explorations and schedules both read this list. */
     public List<FaultType> faultTypes() {
         return List.of();
     }

@@ -4,6 +4,7 @@ import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Capability;
@@ -12,15 +13,15 @@ import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One cluster as a schedule of faults sees it. This class suits a system whose nodes are all alike, and asks the {@link Engine} for the rest. A
@@ -37,6 +38,7 @@ public class ChaosTarget {
     final ActiveFaults active;
     final FaultInjector faults;
     private final Supplier<? extends List<? extends ClusterNode>> nodes;
+    private volatile @Nullable List<FaultType.Draw> draws;
 
     /** Makes the target of a running cluster. */
     public ChaosTarget(
@@ -69,41 +71,34 @@ public class ChaosTarget {
         return FaultKindActions.needs(kind);
     }
 
+    /** {@return the capabilities without which the catalogue lacks this kind of fault} A refusal names them. */
+    protected List<Capability> needs(ApplicationFault kind) {
+        return kind == ApplicationFault.OUTAGE || kind == ApplicationFault.ANY
+                ? List.of(NodeCapability.LINK_FAULTS)
+                : List.of();
+    }
+
     final boolean supports(FaultKind kind) {
         return has(kind) && engine.suits(kind) && engine.capabilities().containsAll(needs(kind));
     }
 
-    /** {@return the faults for applications that only this system has, and for which this cluster has the nodes} The result never changes. */
-    protected Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
-        return Map.of();
+    /** {@return the faults that the servers of any system have} */
+    public final Stream<FaultType> commonFaultTypes() {
+        return new ServerFaultTypes(engine, faults, nodes).all();
     }
 
-    /** {@return the faults that a kind stands for in this cluster, in a fixed order; the engine may lack their capabilities} */
-    final List<Map.Entry<ApplicationFault, ScheduledFault>> scheduledFaults(ApplicationFault kind) {
-        Map<ApplicationFault, ScheduledFault> all = new TreeMap<>(ownScheduledFaults());
-        if (engine.suits(FaultKind.REFUSE)) {
-            all.put(
-                    ApplicationFault.OUTAGE,
-                    new ScheduledFault(
-                            "a node", List.of(NodeCapability.LINK_FAULTS), random -> Optional.of(beginOutage())));
+    /** {@return the faults of the catalogue that a kind stands for} A seed draws from this list, so the order of the catalogue must not matter. */
+    final List<FaultType.Draw> supported(ApplicationFault kind) {
+        List<FaultType.Draw> all = draws;
+        if (all == null) {
+            all = Stream.concat(faults.adapter().faultTypes().stream(), commonFaultTypes())
+                    .flatMap(faultType -> faultType.draw().stream())
+                    .sorted(Comparator.comparing(FaultType.Draw::kind))
+                    .toList();
+            draws = all;
         }
-        return all.entrySet().stream()
-                .filter(each -> kind == ApplicationFault.ANY || each.getKey() == kind)
-                .toList();
-    }
-
-    private ScheduledFault.Begun beginOutage() {
-        return new ScheduledFault.Begun(
-                nodes.get().stream().map(ClusterNode::name).collect(Collectors.joining(", ")),
-                () -> false,
-                faults.outage()::close);
-    }
-
-    /** {@return the {@link #scheduledFaults} that the engine can inject} */
-    final List<Map.Entry<ApplicationFault, ScheduledFault>> supported(ApplicationFault kind) {
-        return scheduledFaults(kind).stream()
-                .filter(each ->
-                        engine.capabilities().containsAll(each.getValue().needs()))
+        return all.stream()
+                .filter(draw -> kind == ApplicationFault.ANY || draw.kind() == kind)
                 .toList();
     }
 
@@ -169,7 +164,7 @@ public class ChaosTarget {
         String what = "the nodes " + nodes.get() + " have recovered";
         Duration limit = engine.waitLimit();
         if (!await(what, limit, this::hasRecovered)) {
-            throw new ClusterStateException("waited " + limit + " until " + what + ", in vain");
+            throw new ClusterStateException("waited " + Durations.words(limit) + " until " + what + ", in vain");
         }
     }
 
@@ -181,5 +176,10 @@ public class ChaosTarget {
     /** {@return an element that these random numbers select} */
     protected static <T> T anyOf(List<T> list, RandomGenerator random) {
         return list.get(random.nextInt(list.size()));
+    }
+
+    /** {@return an element that these random numbers select; empty if the list is empty} */
+    public static <T> Optional<T> oneOf(List<T> list, RandomGenerator random) {
+        return list.isEmpty() ? Optional.empty() : Optional.of(anyOf(list, random));
     }
 }

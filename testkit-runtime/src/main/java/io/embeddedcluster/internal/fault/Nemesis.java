@@ -3,12 +3,13 @@ package io.embeddedcluster.internal.fault;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.internal.catalog.Begun;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects one fault after another. It ends each fault, and waits until all clusters have recovered, before it injects the next one. {@link
- * Choices} chooses a fault, its {@link ChaosTarget} aims it, and {@link FaultKindActions} injects it. A {@link ScheduledFault} aims and injects
+ * Choices} chooses a fault, its {@link ChaosTarget} aims it, and {@link FaultKindActions} injects it. A {@link FaultType} aims and injects
  * a fault for the application.
  *
  * <p>Threading: one thread at a time takes turns. Any thread can ask, and can call {@link #stopWaiting}.
@@ -152,8 +153,8 @@ final class Nemesis {
     }
 
     /** Injects the fault as soon as it has a subject. Returns empty if the schedule ends first. */
-    private Optional<ScheduledFault.Begun> awaitSubject(ApplicationFault kind, Choices.Choice choice, long seed) {
-        Optional<ScheduledFault.Begun> begun = Polling.ask(
+    private Optional<Begun> awaitSubject(ApplicationFault kind, Choices.Choice choice, long seed) {
+        Optional<Begun> begun = Polling.ask(
                 kind + " has a subject",
                 patience,
                 () -> isOver(choice)
@@ -161,22 +162,21 @@ final class Nemesis {
                         : attempt(kind, choice, choice.target().engine.random(seed, "subject")),
                 result -> result.isPresent() || isOver(choice));
         if (begun.isEmpty() && !isOver(choice)) {
-            throw new ClusterStateException(kind + " has found no subject within " + patience + " (expected: "
-                    + choice.target().supported(kind).get(0).getValue().subject()
-                    + ", from an application that still works)");
+            throw new ClusterStateException(
+                    kind + " has found no subject within " + Durations.words(patience) + " (expected: "
+                            + choice.target().supported(kind).get(0).subject()
+                            + ", from an application that still works)");
         }
         return begun;
     }
 
-    private Optional<ScheduledFault.Begun> attempt(
-            ApplicationFault kind, Choices.Choice choice, RandomGenerator random) {
-        List<Map.Entry<ApplicationFault, ScheduledFault>> untried =
-                new ArrayList<>(choice.target().supported(kind));
+    private Optional<Begun> attempt(ApplicationFault kind, Choices.Choice choice, RandomGenerator random) {
+        List<FaultType.Draw> untried = new ArrayList<>(choice.target().supported(kind));
         while (!untried.isEmpty()) {
-            Map.Entry<ApplicationFault, ScheduledFault> drawn = untried.remove(random.nextInt(untried.size()));
-            Optional<ScheduledFault.Begun> begun = drawn.getValue().attempt().apply(random);
+            FaultType.Draw drawn = untried.remove(random.nextInt(untried.size()));
+            Optional<Begun> begun = drawn.attempt().apply(random);
             if (begun.isPresent()) {
-                name(choice, drawn.getKey() + " of " + begun.get().subject());
+                name(choice, drawn.kind() + " of " + begun.get().subject());
                 return begun;
             }
         }

@@ -4,13 +4,12 @@ import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.engine.Capability;
 import java.util.List;
-import java.util.Optional;
 
 /** A kind of fault in a schedule. */
 sealed interface ScheduledKind {
 
     /** {@return the capabilities that a cluster needs for this kind; empty if its system does not have the kind} */
-    Optional<List<Capability>> needs(ChaosTarget target);
+    List<Capability> needs(ChaosTarget target);
 
     /** {@return whether a schedule may inject this kind into a cluster} */
     boolean isSupportedBy(ChaosTarget target);
@@ -29,8 +28,8 @@ sealed interface ScheduledKind {
         }
 
         @Override
-        public Optional<List<Capability>> needs(ChaosTarget target) {
-            return target.has(kind) ? Optional.of(target.needs(kind)) : Optional.empty();
+        public List<Capability> needs(ChaosTarget target) {
+            return target.has(kind) ? target.needs(kind) : List.of();
         }
 
         @Override
@@ -62,10 +61,8 @@ sealed interface ScheduledKind {
         }
 
         @Override
-        public Optional<List<Capability>> needs(ChaosTarget target) {
-            return target.scheduledFaults(kind).stream()
-                    .findFirst()
-                    .map(each -> each.getValue().needs());
+        public List<Capability> needs(ChaosTarget target) {
+            return target.needs(kind);
         }
 
         @Override

@@ -166,9 +166,7 @@ public record SeededSchedule(
     private static void require(List<ChaosTarget> targets, ScheduledKind kind) {
         if (!isSupported(targets, kind)) {
             for (ChaosTarget target : targets) {
-                kind.needs(target)
-                        .orElse(List.of())
-                        .forEach(capability -> target.engine.require(capability, kind + " in " + SCHEDULE));
+                kind.needs(target).forEach(capability -> target.engine.require(capability, kind + " in " + SCHEDULE));
             }
             throw new IllegalArgumentException(kind + " in " + SCHEDULE + " (expected: a kind that these servers have: "
                     + kind.siblings().stream()

@@ -96,6 +96,7 @@ public final class ArmedFault implements Moments.Listener {
     /** {@return the names of the faults that the world has now} */
     public SortedSet<String> knownFaultTypes() {
         return Stream.concat(ofEffects.stream(), ofRequests.values().stream().flatMap(List::stream))
+                .filter(faultType -> !faultType.traits().contains(FaultType.Trait.ONLY_IN_SCHEDULES))
                 .map(FaultType::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -5,7 +5,6 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_INSTANCE
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
-import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
@@ -46,7 +45,7 @@ final class FaultCatalog {
                                 moments.killableContext().stream()
                                         .flatMap(application -> new ContextFaults(moments, application)
                                                 .all(member.adapter(), REQUESTS)),
-                                ofServers(member))
+                                member.target().commonFaultTypes())
                         .flatMap(some -> some)
                 : ofInstances(REQUESTS, 3, Optional.of(new Verdict.Reset()));
         return Stream.concat(member.adapter().faultTypes().stream(), common).toList();
@@ -131,32 +130,5 @@ final class FaultCatalog {
                     context.instance().resume();
                 }));
         return Stream.concat(kills, pauses);
-    }
-
-    private static Stream<FaultType> ofServers(ClusterParts member) {
-        FaultType outage = outage(member, "outage", "five seconds", VERY_LATE).with(SPARES_INPUT);
-        FaultType shortOutage =
-                outage(member, "short-outage", "half a second", LATE).with(SPARES_INPUT, FaultType.Trait.ONLY_IN_DOUBT);
-        FaultType restart = FaultType.after("restart-server", 5, "{node} was killed and started again", REQUESTS)
-                .decides(new Verdict.Drop())
-                .with(SPARES_INPUT)
-                .does(context -> {
-                    context.node().kill();
-                    context.node().start();
-                });
-        return member.engine().capabilities().containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART))
-                ? Stream.of(outage, shortOutage, restart)
-                : Stream.of(outage, shortOutage);
-    }
-
-    private static FaultType outage(ClusterParts member, String name, String words, Duration length) {
-        return FaultType.before(name, 5, "no node was reachable for " + words, REQUESTS)
-                .decides(new Verdict.Drop())
-                .does(context -> {
-                    Fault refusal = member.faults().outage();
-                    try (refusal) {
-                        context.sleep(length);
-                    }
-                });
     }
 }

@@ -4,18 +4,16 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
-import io.embeddedcluster.internal.fault.ScheduledFault;
-import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
+import io.embeddedcluster.internal.fault.ChaosTarget;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -27,10 +25,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     private static final Predicate<String> COMMITS = FaultType.anyOf("OFFSET_COMMIT", "TXN_OFFSET_COMMIT");
     private static final Predicate<String> WORK = FaultType.anyOf("FETCH", FaultType.EFFECT);
 
-    private static final List<Capability> OF_GROUPS =
-            List.of(KafkaCapability.COORDINATOR_FAULTS, KafkaCapability.GROUPS);
-    private static final List<Capability> OF_TRANSACTIONS =
-            List.of(KafkaCapability.COORDINATOR_FAULTS, KafkaCapability.TRANSACTIONS);
+    private static final String OPEN = "an open transaction";
 
     private KafkaGroupFaults group(String id) {
         return new KafkaGroupFaults(engine, active, id);
@@ -67,11 +62,16 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     private Stream<FaultType> ofCoordinators() {
         return Stream.of(
                 FaultType.before("expel-member", 2, "the coordinator expelled the member", COMMITS)
-                        .does(this::expel),
+                        .does(this::expel)
+                        .scheduledAs(ApplicationFault.EXPEL_MEMBER, "a group with a member", this::expelOne),
                 FaultType.after("expel-members", 3, "the coordinator expelled the members of the group", WORK)
                         .does(this::expel),
                 FaultType.after("add-member", 3, "another member joined the group for a while", WORK)
-                        .does(this::visit),
+                        .does(this::visit)
+                        .scheduledAs(
+                                ApplicationFault.ADD_MEMBER,
+                                "a group whose members are plain consumers",
+                                this::addMember),
                 FaultType.before(
                                 "time-out-transaction",
                                 2,
@@ -81,7 +81,10 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                                 context,
                                 context.request().named(KafkaAdapter.TRANSACTION),
                                 id -> transaction(id).tryToTimeOut()))
-                        .with(SPARES_INPUT));
+                        .scheduledAs(ApplicationFault.TIME_OUT_TRANSACTION, OPEN, this::timeOut)
+                        .with(SPARES_INPUT),
+                FaultType.withoutMoment("fence-producer")
+                        .scheduledAs(ApplicationFault.FENCE_PRODUCER, OPEN, this::fence));
     }
 
     /** {@return the group of a commit, the groups that read the topic of a fetch, or for an effect all groups} */
@@ -117,16 +120,6 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
         guests.forEach(Fault::close);
     }
 
-    Map<ApplicationFault, ScheduledFault> scheduled() {
-        String open = "an open transaction";
-        return Map.of(
-                ApplicationFault.EXPEL_MEMBER, new ScheduledFault("a group with a member", OF_GROUPS, this::expelOne),
-                ApplicationFault.ADD_MEMBER,
-                        new ScheduledFault("a group whose members are plain consumers", OF_GROUPS, this::addMember),
-                ApplicationFault.TIME_OUT_TRANSACTION, new ScheduledFault(open, OF_TRANSACTIONS, this::timeOut),
-                ApplicationFault.FENCE_PRODUCER, new ScheduledFault(open, OF_TRANSACTIONS, this::fence));
-    }
-
     /** A member must have got its partitions again, or a series of faults would keep it from all work. */
     private List<GroupState> stableGroups() {
         return engine.groups().groups().stream()
@@ -135,8 +128,8 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     }
 
     private Optional<Begun> expelOne(RandomGenerator random) {
-        return ScheduledFault.oneOf(stableGroups(), random)
-                .flatMap(group -> ScheduledFault.oneOf(group.members(), random)
+        return ChaosTarget.oneOf(stableGroups(), random)
+                .flatMap(group -> ChaosTarget.oneOf(group.members(), random)
                         .filter(member -> group(group.groupId()).tryToExpel(member.memberId()))
                         .map(member -> Begun.once("group " + group.groupId())));
     }
@@ -176,7 +169,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     }
 
     private Optional<String> openTransaction(RandomGenerator random) {
-        return ScheduledFault.oneOf(openTransactions(), random);
+        return ChaosTarget.oneOf(openTransactions(), random);
     }
 
     List<String> openTransactions() {

@@ -2,14 +2,13 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
-import io.embeddedcluster.internal.fault.ScheduledFault;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -19,23 +18,21 @@ abstract class KafkaTarget extends ChaosTarget {
 
     final KafkaNodes nodes;
     final KafkaEngine kafka;
-    private final CoordinatorFaultTypes ofCoordinators;
 
     KafkaTarget(KafkaNodes nodes, KafkaEngine engine, ActiveFaults active, KafkaFaults faults) {
         super(engine, active, faults, nodes::all);
         this.nodes = nodes;
         this.kafka = engine;
-        this.ofCoordinators = faults.ofCoordinators();
     }
 
     @Override
-    protected final Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
-        Map<ApplicationFault, ScheduledFault> all = new EnumMap<>(ApplicationFault.class);
-        all.put(ApplicationFault.EXPIRE_SESSION, SessionFaultTypes.scheduled(kafka));
-        if (!kafka.brokers().isEmpty()) {
-            all.putAll(ofCoordinators.scheduled());
-        }
-        return all;
+    protected final List<Capability> needs(ApplicationFault kind) {
+        return switch (kind) {
+            case ANY, EXPEL_MEMBER, ADD_MEMBER, TIME_OUT_TRANSACTION, FENCE_PRODUCER ->
+                kafka.brokers().isEmpty() ? super.needs(kind) : List.of(KafkaCapability.COORDINATOR_FAULTS);
+            case EXPIRE_SESSION -> List.of(KafkaCapability.SESSION_FAULTS);
+            default -> super.needs(kind);
+        };
     }
 
     @Override

@@ -1,15 +1,14 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.fault.ApplicationFault;
+import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
-import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.SessionState;
-import io.embeddedcluster.internal.fault.ScheduledFault;
-import io.embeddedcluster.internal.fault.ScheduledFault.Begun;
+import io.embeddedcluster.internal.fault.ChaosTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,9 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
         List<FaultType> all = new ArrayList<>(List.of(
                 FaultType.after("expire-session-after", 3, expired, KafkaAdapter.ZNODE_WRITES::contains)
                         .decides(new Verdict.Drop())
-                        .does(context -> expire(ensemble, context.request().session())),
+                        .does(context -> expire(ensemble, context.request().session()))
+                        .scheduledAs(
+                                ApplicationFault.EXPIRE_SESSION, "a ZooKeeper client with a session", this::expireOne),
                 FaultType.before(
                                 "expire-session-before",
                                 4,
@@ -55,22 +56,14 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
         return all;
     }
 
-    /** An engine can lack an ensemble, so only a fault that comes asks for it. */
-    static ScheduledFault scheduled(KafkaEngine engine) {
-        return new ScheduledFault(
-                "a ZooKeeper client with a session",
-                List.of(KafkaCapability.SESSION_FAULTS, KafkaCapability.SESSIONS),
-                random -> expireOne(engine.ensemble(), random));
-    }
-
-    private static Optional<Begun> expireOne(Ensemble ensemble, RandomGenerator random) {
+    private Optional<Begun> expireOne(RandomGenerator random) {
         List<Long> ofClients = ensemble.sessions().stream()
                 .map(SessionState::id)
                 .filter(id -> ensemble.client(id)
                         .filter(client -> client.peer().startsWith(LinkName.CLIENT))
                         .isPresent())
                 .toList();
-        return ScheduledFault.oneOf(ofClients, random)
+        return ChaosTarget.oneOf(ofClients, random)
                 .filter(id -> expire(ensemble, id))
                 .map(id -> Begun.once("session 0x" + Long.toHexString(id)));
     }

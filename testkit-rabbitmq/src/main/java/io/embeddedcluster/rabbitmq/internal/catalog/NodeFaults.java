@@ -3,7 +3,6 @@ package io.embeddedcluster.rabbitmq.internal.catalog;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ActiveFaults;
-import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import java.util.List;
@@ -26,10 +25,5 @@ public final class NodeFaults extends FaultInjector {
     @Override
     protected SystemAdapter adapter() {
         return new RabbitAdapter(operator);
-    }
-
-    @Override
-    protected ChaosTarget newTarget() {
-        return new RabbitTarget(operator, this);
     }
 }

@@ -4,12 +4,15 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRAC
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.rabbitmq.internal.channel.Request;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
@@ -18,8 +21,10 @@ import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /**
  * The faults for the publishers and consumers of our own nodes. A fault leaves out the queues and exchanges at which production cannot have it. If the
@@ -57,7 +62,11 @@ record QueueFaultTypes(Operator operator) {
                                 2,
                                 "the consumer timeout ran out, so {node} closed the channel and kept the connection open",
                                 FaultType.anyOf("ACK", "NACK", "REJECT"))
-                        .does(this::timeOut),
+                        .does(this::timeOut)
+                        .scheduledAs(
+                                ApplicationFault.TIME_OUT_CONSUMER,
+                                "a consumer with an unacknowledged message",
+                                this::timeOutOne),
                 FaultType.before(
                                 "lose-leader",
                                 3,
@@ -80,6 +89,7 @@ record QueueFaultTypes(Operator operator) {
                                 "a memory alarm of {node} blocked all publishers for five seconds",
                                 PUBLISH)
                         .does(this::block)
+                        .scheduledAs(ApplicationFault.BLOCK_PUBLISHERS, "a running node", this::blockOne)
                         .with(LEAVES_NO_TRACE, SPARES_INPUT)));
         if (operator.nodes().get().size() > 1) {
             all.add(FaultType.before(
@@ -88,7 +98,11 @@ record QueueFaultTypes(Operator operator) {
                             "{node} cancelled the consumer, because the node of the classic queue was out of reach for a moment",
                             MESSAGE)
                     .onlyAt(request -> !isReply(request) && mayConcern(request, queues, Operator::canLoseConsumers))
-                    .does(this::cancel));
+                    .does(this::cancel)
+                    .scheduledAs(
+                            ApplicationFault.CANCEL_CONSUMER,
+                            "a consumer of a classic queue that is not exclusive",
+                            this::cancelOne));
         }
         return all;
     }
@@ -185,5 +199,31 @@ record QueueFaultTypes(Operator operator) {
         context.reportTarget(queue.isPresent());
         return queue.map(found ->
                 operator.nodes().get().get(operator.engine().queue(found.name()).leader() - 1));
+    }
+
+    private Optional<Begun> blockOne(RandomGenerator random) {
+        return ChaosTarget.oneOf(
+                        operator.nodes().get().stream()
+                                .filter(node -> node.isRunning() && !node.isPaused())
+                                .toList(),
+                        random)
+                .map(node -> new Begun(node.name(), () -> false, operator.raiseMemoryAlarm(node)::close));
+    }
+
+    private Optional<Begun> timeOutOne(RandomGenerator random) {
+        return ChaosTarget.oneOf(operator.workers(), random)
+                .filter(operator::timeOut)
+                .map(client -> Begun.once("queue " + client.queue()));
+    }
+
+    private Optional<Begun> cancelOne(RandomGenerator random) {
+        List<Map.Entry<Integer, String>> consumed = operator.ask(node -> node.topology().queues().stream()
+                .filter(queue -> Operator.canLoseConsumers(queue)
+                        && node.broker().links().to(queue).hasConsumers())
+                .map(queue ->
+                        Map.entry(node.broker().node().self(), queue.name().name())));
+        return ChaosTarget.oneOf(consumed, random)
+                .filter(place -> operator.cancelConsumers(place.getKey(), place.getValue()))
+                .map(place -> Begun.once("queue " + place.getValue()));
     }
 }

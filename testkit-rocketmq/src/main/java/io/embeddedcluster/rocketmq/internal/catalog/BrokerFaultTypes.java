@@ -1,19 +1,23 @@
 package io.embeddedcluster.rocketmq.internal.catalog;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.fault.ScheduledFault;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** The faults that RocketMQ adds to those of every system. */
@@ -56,7 +60,10 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
                                 FaultType.anyOf(FaultType.EFFECT))
                         .onlyAt(effect -> engine.clients().hasRebalanced())
                         .does(this::rebalance)
-                        .with(FaultType.Trait.NEEDS_NO_RECONNECT)));
+                        .with(FaultType.Trait.NEEDS_NO_RECONNECT)
+                        .scheduledAs(ApplicationFault.ADD_MEMBER, "a consumer group", this::rebalanceOne),
+                FaultType.withoutMoment("expel-member")
+                        .scheduledAs(ApplicationFault.EXPEL_MEMBER, "a member of a consumer group", this::expelOne)));
         if (engine.plan().layout().hasController()) {
             all.add(FaultType.before(
                             "fail-over",
@@ -85,7 +92,7 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
     /** The effect waits meanwhile, so its consumer cannot commit the message before it loses the queue. */
     private void rebalance(FaultContext context) {
         ConsumerGroups groups = new ConsumerGroups(engine);
-        List<ScheduledFault.Begun> visits =
+        List<Begun> visits =
                 groups.members().keySet().stream().map(groups::addGuests).toList();
         context.reportTarget(!visits.isEmpty());
         context.await(
@@ -124,5 +131,18 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
         context.await(
                 LIMIT, () -> engine.leaders().size() == engine.plan().layout().groupCount());
         context.node().start();
+    }
+
+    private Optional<Begun> rebalanceOne(RandomGenerator random) {
+        ConsumerGroups groups = new ConsumerGroups(engine);
+        return ChaosTarget.oneOf(List.copyOf(groups.members().keySet()), random).map(groups::addGuests);
+    }
+
+    private Optional<Begun> expelOne(RandomGenerator random) {
+        ConsumerGroups groups = new ConsumerGroups(engine);
+        Optional<String> member = ChaosTarget.oneOf(
+                groups.members().values().stream().flatMap(Set::stream).toList(), random);
+        member.ifPresent(groups::expel);
+        return member.map(id -> Begun.once("consumer " + id));
     }
 }

@@ -1,7 +1,7 @@
 package io.embeddedcluster.rocketmq.internal.catalog;
 
+import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.fault.ScheduledFault;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
 import io.embeddedcluster.rocketmq.internal.check.Lane;
@@ -139,12 +139,12 @@ record ConsumerGroups(RocketMqEngine engine) {
     }
 
     /** Adds so many consumers to a group that they get all queues. The fault may end when the members have noticed them. */
-    ScheduledFault.Begun addGuests(String group) {
+    Begun addGuests(String group) {
         ClientTraces clients = engine.clients();
         Map<String, Long> before = members().getOrDefault(group, new TreeSet<>()).stream()
                 .collect(Collectors.toMap(id -> id, clients::rebalanceCount));
         host(group, mostQueues(group, engine.askMasters(View::of).orElse(List.of())));
-        return new ScheduledFault.Begun(
+        return new Begun(
                 "group " + group,
                 () -> before.entrySet().stream()
                         .allMatch(member -> clients.rebalanceCount(member.getKey()) > member.getValue()),

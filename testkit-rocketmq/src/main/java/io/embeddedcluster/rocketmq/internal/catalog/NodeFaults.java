@@ -1,16 +1,13 @@
 package io.embeddedcluster.rocketmq.internal.catalog;
 
-import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.FaultInjector;
-import io.embeddedcluster.internal.fault.ScheduledFault;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -55,36 +52,12 @@ public final class NodeFaults extends FaultInjector {
 
     @Override
     protected ChaosTarget newTarget() {
-        ConsumerGroups groups = new ConsumerGroups(engine);
+
         return new ChaosTarget(engine, active, this, nodes) {
             @Override
             protected Optional<ClusterNode> aim(FaultKind kind, ClusterNode drawn, RandomGenerator random) {
                 return super.aim(OF_MASTERS.contains(kind) ? FaultKind.KILL_LEADER : kind, drawn, random);
             }
-
-            @Override
-            protected Map<ApplicationFault, ScheduledFault> ownScheduledFaults() {
-                return Map.of(
-                        ApplicationFault.ADD_MEMBER,
-                                new ScheduledFault(
-                                        "a consumer group",
-                                        List.of(),
-                                        random -> ScheduledFault.oneOf(
-                                                        List.copyOf(
-                                                                groups.members().keySet()),
-                                                        random)
-                                                .map(groups::addGuests)),
-                        ApplicationFault.EXPEL_MEMBER,
-                                new ScheduledFault(
-                                        "a member of a consumer group", List.of(), random -> expelOne(groups, random)));
-            }
         };
-    }
-
-    private static Optional<ScheduledFault.Begun> expelOne(ConsumerGroups groups, RandomGenerator random) {
-        Optional<String> member = ScheduledFault.oneOf(
-                groups.members().values().stream().flatMap(Set::stream).toList(), random);
-        member.ifPresent(groups::expel);
-        return member.map(id -> ScheduledFault.Begun.once("consumer " + id));
     }
 }

@@ -4,22 +4,29 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRAC
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.LOSES_SILENTLY;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_FIRST_CALL;
 
+import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
+import io.embeddedcluster.zeromq.internal.wire.ConnectionView;
 import io.embeddedcluster.zeromq.internal.wire.LinkNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** The faults of a link. TCP never drops or doubles a message in a connection that goes on, so no fault does. */
-record SocketFaultTypes(ClusterFaults faults) {
+record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List<ClusterNode>> nodes) {
 
     static final String SLOW_HANDSHAKE = "slow-handshake";
     static final String STALL_READER = "stall-reader";
@@ -49,6 +56,7 @@ record SocketFaultTypes(ClusterFaults faults) {
 
     List<FaultType> all() {
         String reset = "{node} reset the connection";
+        String open = "an open connection";
         String stalled = "the receiver read nothing for three seconds";
         return List.of(
                 slow(FaultType.before(SLOW_HANDSHAKE, 1, "new connections needed three seconds to open", HANDSHAKE))
@@ -59,21 +67,27 @@ record SocketFaultTypes(ClusterFaults faults) {
                 lost(FaultType.after("lose-answer", 2, reset, SEND)).onlyAt(isFrom(Set.of("REQ", "DEALER"))),
                 lost(FaultType.before("lose-message", 2, reset, MESSAGE)),
                 lasting(
-                        FaultType.before(
-                                SILENCE,
-                                3,
-                                "the open connections of {node} fell silent, and new connections worked",
-                                ANY_MESSAGE),
-                        SILENT,
-                        node -> faults.clients().to(node).silence()),
+                                FaultType.before(
+                                        SILENCE,
+                                        3,
+                                        "the open connections of {node} fell silent, and new connections worked",
+                                        ANY_MESSAGE),
+                                SILENT,
+                                node -> faults.clients().to(node).silence())
+                        .scheduledAs(
+                                ApplicationFault.SILENCE_CONNECTIONS,
+                                open,
+                                random -> ofOpenLink(
+                                        link -> faults.clients().to(link).silence())),
                 lasting(
-                        FaultType.before(
-                                RESET_CONNECTOR,
-                                3,
-                                "{node} reset its connections, but the socket that binds did not notice it",
-                                ANY_MESSAGE),
-                        SILENT,
-                        node -> faults.clients().to(node).resetSender()),
+                                FaultType.before(
+                                        RESET_CONNECTOR,
+                                        3,
+                                        "{node} reset its connections, but the socket that binds did not notice it",
+                                        ANY_MESSAGE),
+                                SILENT,
+                                node -> faults.clients().to(node).resetSender())
+                        .scheduledAs(ApplicationFault.RESET_ONE_END, open, this::resetEitherEnd),
                 lasting(
                         FaultType.before(
                                 RESET_BINDER,
@@ -90,6 +104,20 @@ record SocketFaultTypes(ClusterFaults faults) {
                                 ANY_MESSAGE),
                         OUTAGE,
                         node -> faults.outage()));
+    }
+
+    private Optional<Begun> resetEitherEnd(RandomGenerator random) {
+        return ofOpenLink(link -> (random.nextBoolean()
+                        ? faults.clients().to(link)
+                        : faults.clients().from(link))
+                .resetSender());
+    }
+
+    private Optional<Begun> ofOpenLink(Function<ClusterNode, Fault> fault) {
+        return nodes.get().stream()
+                .filter(link -> engine.connections().stream().anyMatch(ConnectionView::isOpen))
+                .findFirst()
+                .map(link -> Begun.lasting(link.name(), fault.apply(link)));
     }
 
     /** A socket with a short limit for its handshake tries again, and must not get through earlier. */
