@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.config.SavedText;
+import io.embeddedcluster.internal.moment.MomentNames;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,9 @@ public record AcceptedFinds(String file, List<Pattern> lines) {
                             + BECAUSE + PLACEHOLDER + "\", as a find prints it, with a reason)");
         }
         return Pattern.compile(
-                Stream.of(parts[0].strip().split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
+                Stream.of(MomentNames.comparable(parts[0].strip()).split("\\*", -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining(".*")));
     }
 
     private static String name(String test, Case planned) {
@@ -65,7 +68,9 @@ public record AcceptedFinds(String file, List<Pattern> lines) {
     }
 
     boolean has(String test, Case planned) {
-        return lines.stream().anyMatch(line -> line.matcher(name(test, planned)).matches());
+        return lines.stream()
+                .anyMatch(line -> line.matcher(MomentNames.comparable(name(test, planned)))
+                        .matches());
     }
 
     String hint(String test, Case planned) {

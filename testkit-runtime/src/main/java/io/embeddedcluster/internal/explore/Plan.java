@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.MomentCounts.Moment;
 import io.embeddedcluster.internal.moment.MomentCounts.Option;
+import io.embeddedcluster.internal.moment.MomentNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,7 +108,7 @@ final class Plan {
     }
 
     static boolean isNamed(Case planned, String name) {
-        return planned.faults().contains(name) || planned.moment().contains(name);
+        return planned.faults().contains(name) || MomentNames.contains(planned.moment(), name);
     }
 
     private static Stream<Ranked> singles(Moment moment) {

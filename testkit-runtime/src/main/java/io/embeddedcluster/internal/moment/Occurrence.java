@@ -9,7 +9,7 @@ import io.embeddedcluster.world.Instance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,12 +28,8 @@ public record Occurrence(
         FaultType.Side side,
         Optional<Instance> instance) {
 
-    /** The parts of a name that differ between two runs: UUIDs, hash codes, long hexadecimal numbers, and decimal numbers. */
-    private static final Pattern GENERATED = Pattern.compile(
-            "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?<=[#@])\\p{XDigit}{4,8}\\b|(?=\\p{XDigit}*\\d)\\p{XDigit}{8,}|\\d+");
-
     private static final int MOST_SUBJECTS = 8;
-    private static final int MOST_NAME_CHARS = 80;
+    private static final String ANY_CLIENT = " by any client";
 
     boolean isEffect() {
         return request.api().equals(FaultType.EFFECT);
@@ -58,17 +54,21 @@ public record Occurrence(
 
     /** {@return the name of the moment with one subject} */
     String name(RequestSubject subject) {
-        return withSubject(subject) + actor();
+        return withSubject(subject) + actor(MomentNames::general);
     }
 
     /** {@return the name of the moment with one subject and any client id} */
     String nameForAnyClient(RequestSubject subject) {
-        return instance.isPresent() ? name(subject) : withSubject(subject) + " by any client";
+        return instance.isPresent() ? name(subject) : withSubject(subject) + ANY_CLIENT;
     }
 
     private String withSubject(RequestSubject subject) {
+        return withSubject(subject, MomentNames::general);
+    }
+
+    private String withSubject(RequestSubject subject, UnaryOperator<String> form) {
         return request.api()
-                + (isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + general(subject.name()));
+                + (isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + form.apply(subject.name()));
     }
 
     /** {@return a name for each subject, without the client} */
@@ -80,7 +80,7 @@ public record Occurrence(
 
     /** {@return the name of the moment with any subject} */
     String wideName() {
-        return request.api() + actor();
+        return request.api() + actor(MomentNames::general);
     }
 
     /** {@return the name of the moment with any subject and any client id} */
@@ -91,22 +91,28 @@ public record Occurrence(
     boolean isOf(String moment) {
         return moment.startsWith(request.api())
                 && (moment.equals(widestName())
-                        || moment.equals(wideName())
-                        || subjects().stream()
-                                .anyMatch(subject ->
-                                        moment.equals(name(subject)) || moment.equals(nameForAnyClient(subject))));
+                        || isOf(moment, MomentNames::general)
+                        || isOf(moment, MomentNames::unmarked));
+    }
+
+    private boolean isOf(String moment, UnaryOperator<String> form) {
+        String actor = actor(form);
+        return moment.equals(request.api() + actor)
+                || subjects().stream()
+                        .map(subject -> withSubject(subject, form))
+                        .anyMatch(step -> moment.equals(step + actor)
+                                || (instance.isEmpty() && moment.equals(step + ANY_CLIENT)));
     }
 
     /** Each run can give the work to another instance, so the name has only the application. */
-    private String actor() {
+    private String actor(UnaryOperator<String> form) {
         return instance.map(known -> " by " + known.application().name())
-                .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + general(request.clientId()));
+                .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + form.apply(request.clientId()));
     }
 
     /** {@return a name without the parts that differ between two runs} */
     public static String general(String name) {
-        String text = GENERATED.matcher(name).replaceAll("#").replaceAll("[\\p{Cntrl}\"\\\\]", "?");
-        return text.substring(0, Math.min(text.length(), MOST_NAME_CHARS));
+        return MomentNames.general(name);
     }
 
     /** {@return this occurrence in words, as in {@code OFFSET_COMMIT of group shipping by shipper-1 (call 2)}} */
@@ -115,12 +121,10 @@ public record Occurrence(
     }
 
     String describeWithoutActor() {
-        return request.api()
-                + subjects().stream()
-                        .map(subject ->
-                                isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + subject.name())
-                        .findFirst()
-                        .orElse("");
+        return subjects().stream()
+                .map(subject -> withSubject(subject, MomentNames::readable))
+                .findFirst()
+                .orElse(request.api());
     }
 
     /** {@return the name of the instance, or else the id of the client} */

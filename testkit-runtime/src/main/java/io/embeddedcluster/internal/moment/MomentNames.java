@@ -1,0 +1,50 @@
+package io.embeddedcluster.internal.moment;
+
+import java.util.regex.Pattern;
+
+/** Writes keys and client ids so that they can stand in Java code and in a command line. */
+public final class MomentNames {
+
+    /** The parts of a name that differ between two runs: UUIDs, hash codes, long hexadecimal numbers, and decimal numbers. */
+    private static final Pattern GENERATED = Pattern.compile(
+            "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?<=[#@])\\p{XDigit}{4,8}\\b|(?=\\p{XDigit}*\\d)\\p{XDigit}{8,}|\\d+");
+
+    /** A decoder leaves the replacement character for bytes that are no UTF-8. */
+    private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\x{FFFD}]+");
+
+    private static final String BYTES = "[bytes]";
+    private static final String CUT = "[...]";
+    private static final int MOST_CHARS = 80;
+
+    private MomentNames() {}
+
+    /** {@return a name without the parts that differ between two runs} Such a part can also be binary, as the length of a serialized key is. */
+    static String general(String name) {
+        return readable(GENERATED.matcher(name).replaceAll("#")).replaceAll("[\"\\\\]", "?");
+    }
+
+    /** {@return a name with a mark for its binary parts, and for an end that is cut off} */
+    public static String readable(String name) {
+        return BINARY.matcher(beginning(name)).replaceAll(BYTES) + (name.length() > MOST_CHARS ? CUT : "");
+    }
+
+    /** {@return the {@link #general} name as earlier releases have printed it} Tests of users have such names. */
+    static String unmarked(String name) {
+        return beginning(GENERATED.matcher(name).replaceAll("#")).replaceAll("[\\p{Cntrl}\"\\\\]", "?");
+    }
+
+    private static String beginning(String name) {
+        return name.substring(0, Math.min(name.length(), MOST_CHARS));
+    }
+
+    /** {@return a text that is equal for the {@link #general} and the {@link #unmarked} form of a name} */
+    public static String comparable(String text) {
+        return text.replace(CUT, "").replace(BYTES, "?").replaceAll("[?\\x{FFFD}]+", "?");
+    }
+
+    /** {@return whether the name of a moment has a part that a user has written in either form} */
+    public static boolean contains(String moment, String part) {
+        return moment.contains(part)
+                || (!part.contains(CUT) && comparable(moment).contains(comparable(part)));
+    }
+}
