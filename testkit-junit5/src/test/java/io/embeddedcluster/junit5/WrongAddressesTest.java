@@ -61,6 +61,14 @@ class WrongAddressesTest {
     }
 
     @Test
+    void producerIsRefusedAlthoughTheConsumerOfItsInstanceIsRight() {
+        assertThat(failures(WrongProducerTestCase.class))
+                .singleElement()
+                .asString()
+                .contains(REFUSAL);
+    }
+
+    @Test
     void processWithTheAddressOfTheClusterIsRefusedByName() {
         assertThat(failures(ProcessTestCase.class)).singleElement().asString().contains(REFUSAL);
     }
@@ -128,6 +136,28 @@ class WrongAddressesTest {
                     producer.close();
                 };
             });
+            order(world, shop, shipped);
+        }
+    }
+
+    @EmbeddedCluster(topics = {@Topic(name = "orders", partitions = 1), @Topic(name = "parcels", partitions = 1)})
+    static class WrongProducerTestCase {
+
+        @ExploreTest(seconds = 1)
+        void test(World world, Cluster cluster, KafkaProducer<String, String> shop) throws Exception {
+            Effects<String> shipped = world.effects("shipped");
+            world.application(
+                    "shipper",
+                    1,
+                    instance -> consume((String) instance.properties().get("bootstrap.servers"), order -> {
+                        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                                Map.of("bootstrap.servers", cluster.bootstrapServers()),
+                                new StringSerializer(),
+                                new StringSerializer())) {
+                            Future<?> unusedResult = producer.send(new ProducerRecord<>("parcels", order));
+                        }
+                        shipped.by(instance).add(order);
+                    }));
             order(world, shop, shipped);
         }
     }

@@ -109,6 +109,20 @@ public final class ApplicationEngine extends LiveEngine {
                 .findFirst();
     }
 
+    /** {@return whether a client with this id has ever used the ports of an instance} Threading: any thread. */
+    public boolean hasClient(String id) {
+        return callers.hasClient(id);
+    }
+
+    /** {@return the name of an instance that has a thread with this name at present} Threading: any thread. */
+    public Optional<String> instanceWithThread(String thread) {
+        return instances.stream()
+                .filter(instance ->
+                        instance.hasStarted() && instance.incarnation().hasThread(thread))
+                .map(InstanceControl::name)
+                .findFirst();
+    }
+
     InstanceFactory factory() {
         return factory;
     }

@@ -27,6 +27,7 @@ final class Callers implements AutoCloseable {
     private final Map<ClusterParts, List<Runnable>> watched = new ConcurrentHashMap<>();
     private final Set<String> reachedNodes = ConcurrentHashMap.newKeySet();
     private final Set<ClusterParts> consumedFrom = ConcurrentHashMap.newKeySet();
+    private final Set<String> clientIds = ConcurrentHashMap.newKeySet();
 
     /** {@return a function that forgets the connection} */
     Runnable add(String node, String peer, Incarnation incarnation) {
@@ -45,6 +46,10 @@ final class Callers implements AutoCloseable {
 
     boolean hasConsumedFrom(ClusterParts member) {
         return consumedFrom.contains(member);
+    }
+
+    boolean hasClient(String id) {
+        return clientIds.contains(id);
     }
 
     /** Reads the requests to a cluster from now on. */
@@ -79,6 +84,9 @@ final class Callers implements AutoCloseable {
     /** A consumer without partitions fetches nothing, but it has joined its group. */
     private void note(ClusterParts member, Presence presence) {
         EdgeRequest request = presence.request();
+        if (clientIds.size() < MOST_PRESENCES) {
+            clientIds.add(request.clientId());
+        }
         if (presence.adapter().role(request.api()) == RequestRole.RECEIVES
                 || !request.named("group").isEmpty()) {
             consumedFrom.add(member);

@@ -76,6 +76,10 @@ final class Incarnation {
         return threads.ownFrames().anyMatch(frame -> packages.stream().anyMatch(frame.getClassName()::startsWith));
     }
 
+    boolean hasThread(String name) {
+        return threads.hasThread(name);
+    }
+
     /** {@return whether the start is a process that has got the address of a node of this cluster or link} */
     boolean hasAddressOf(ClusterParts member) {
         return process().stream()

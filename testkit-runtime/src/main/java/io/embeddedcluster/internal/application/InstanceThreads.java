@@ -115,6 +115,10 @@ final class InstanceThreads extends ThreadGroup {
         return ownBeside(task).findAny().isPresent();
     }
 
+    boolean hasThread(String name) {
+        return own().anyMatch(thread -> thread.getName().equals(name));
+    }
+
     /** {@return the present frames of the instance's own threads} */
     Stream<StackTraceElement> ownFrames() {
         return own().flatMap(thread -> Stream.of(thread.getStackTrace()));

@@ -3,16 +3,17 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Finds the instances whose clients use the addresses of a cluster instead of their own ports. Three facts together show this. A request comes from
  * outside of all instances. A thread of an instance is in the client library of this system at that time, or its process has got the address of the cluster. And no instance of its application ever
- * uses its own ports for this cluster.
+ * uses its own ports for this cluster. One client of an instance can be right and another client wrong, so the same facts also count for its
+ * consumers alone, and for one producer whose thread has its client id.
  *
  * <p>Threading: one thread at a time.
  */
@@ -23,12 +24,13 @@ final class WrongAddresses {
 
     private static final int MOST_CONNECTIONS = 100;
 
-    /** @param isConsumer whether the thread runs a consumer; the producer of the same instance can have the right addresses */
-    private record Suspect(ApplicationEngine application, String instance, ClusterParts member, boolean isConsumer) {}
+    /** @param isCleared whether the client has used the ports of an instance after all */
+    private record Suspect(
+            ApplicationEngine application, String instance, ClusterParts member, BooleanSupplier isCleared) {}
 
     private final Moments moments;
     private final Map<String, Integer> lookCounts = new HashMap<>();
-    private final Set<Suspect> suspects = new LinkedHashSet<>();
+    private final List<Suspect> suspects = new ArrayList<>();
 
     WrongAddresses(Moments moments) {
         this.moments = moments;
@@ -44,31 +46,34 @@ final class WrongAddresses {
         }
         ClusterParts member = occurrence.member();
         SystemAdapter adapter = member.adapter();
+        String clientId = occurrence.request().clientId();
         for (ApplicationEngine application : moments.applications()) {
             if (adapter.hasServers() && !application.hasReached(member)) {
-                look(application, member, adapter.libraryPackages(), false);
+                look(application, member, adapter.libraryPackages(), () -> application.hasReached(member));
             }
             if (occurrence.isReceipt() && !application.hasConsumedFrom(member)) {
-                look(application, member, adapter.consumerPackages(), true);
+                look(application, member, adapter.consumerPackages(), () -> application.hasConsumedFrom(member));
             }
+            adapter.sendingThread(occurrence.request())
+                    .flatMap(application::instanceWithThread)
+                    .ifPresent(instance -> suspects.add(
+                            new Suspect(application, instance, member, () -> application.hasClient(clientId))));
         }
     }
 
-    private void look(ApplicationEngine application, ClusterParts member, List<String> packages, boolean isConsumer) {
+    private void look(
+            ApplicationEngine application, ClusterParts member, List<String> packages, BooleanSupplier isCleared) {
         if (!packages.isEmpty()) {
             application
                     .instanceThatUses(member, packages)
-                    .ifPresent(instance -> suspects.add(new Suspect(application, instance, member, isConsumer)));
+                    .ifPresent(instance -> suspects.add(new Suspect(application, instance, member, isCleared)));
         }
     }
 
     /** {@return one sentence for each such instance and cluster} An instance can connect late, so ask at the end of the run. */
     List<String> findings() {
         return suspects.stream()
-                .filter(suspect -> suspect.isConsumer()
-                        ? !suspect.application().hasConsumedFrom(suspect.member())
-                        : !suspect.application().hasReached(suspect.member()))
-                .filter(suspect -> !hasUsedLink(suspect))
+                .filter(suspect -> !suspect.isCleared().getAsBoolean() && !hasUsedLink(suspect))
                 .map(suspect -> "a client of " + suspect.instance() + " connects directly to the cluster of "
                         + suspect.member().cluster().nodes().get(0).name())
                 .distinct()

@@ -135,6 +135,13 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
+    public Optional<String> sendingThread(EdgeRequest request) {
+        return role(request.api()) == RequestRole.SENDS
+                ? Optional.of("kafka-producer-network-thread | " + request.clientId())
+                : Optional.empty();
+    }
+
+    @Override
     public List<String> sendingMethods() {
         return List.of("org.apache.kafka.clients.producer.");
     }
