@@ -220,6 +220,11 @@ final class RealKafkaEngine extends AdminEngine {
     }
 
     @Override
+    protected void forgetLosses() {
+        servers.ofAnyAcks().beginTest();
+    }
+
+    @Override
     protected void closeNodes() {
         admin().close();
         trustStore.ifPresent(TrustStoreFile::close);

@@ -25,6 +25,7 @@ import io.embeddedcluster.internal.judge.operation.PartitionId;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.world.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,6 +119,9 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
         for (String name : new LinkedHashSet<>(names)) {
             TopicImage topic = Optional.ofNullable(images.get(name))
                     .orElseThrow(() -> new EngineException("no broker describes the topic " + name));
+            if (hasLostFormerTopic(topic)) {
+                read.losses().add("the topic " + name + " was deleted with acknowledged records, and created again");
+            }
             Map<Integer, List<AcknowledgedBatch>> promised =
                     acknowledged.getOrDefault(topic.topicId().toString(), Collections.emptySortedMap());
             for (PartitionImage partition : topic.partitions()) {
@@ -130,6 +134,12 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
             }
         }
         return read;
+    }
+
+    private boolean hasLostFormerTopic(TopicImage present) {
+        return servers.ofAnyAcks().idsInTest(present.name()).stream()
+                .map(Uuid::parse)
+                .anyMatch(id -> !id.equals(present.topicId()) && !id.equals(Uuid.ZERO));
     }
 
     private void add(Logs read, RealTruth truth, PartitionId id, int leader, List<AcknowledgedBatch> promised) {

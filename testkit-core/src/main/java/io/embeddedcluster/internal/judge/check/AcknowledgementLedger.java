@@ -37,6 +37,10 @@ public final class AcknowledgementLedger implements PromiseObserver {
     private final Map<String, SortedMap<Integer, Long>> compactedEnds = new TreeMap<>();
 
     private final Set<String> deletedTopics = new TreeSet<>();
+
+    /** The name of each topic with an acknowledgement in the present test, by its id. */
+    private final Map<String, String> topicsOfTest = new TreeMap<>();
+
     private final boolean needsAcksAll;
     private int size;
 
@@ -86,6 +90,7 @@ public final class AcknowledgementLedger implements PromiseObserver {
     public synchronized void recordsAcknowledged(NodeName node, RecordsAcknowledged event) {
         if ((event.acks() == ACKS_ALL || !needsAcksAll) && size < CAPACITY) {
             size++;
+            topicsOfTest.put(event.topicId(), event.topic());
             byTopic.computeIfAbsent(event.topicId(), topic -> new TreeMap<>())
                     .computeIfAbsent(event.partition(), partition -> new ArrayList<>())
                     .add(batch(node, event));
@@ -137,6 +142,19 @@ public final class AcknowledgementLedger implements PromiseObserver {
     /** {@return whether a client has asked for the deletion of this topic} */
     public synchronized boolean isDeletionAsked(String topicId) {
         return deletedTopics.contains(topicId);
+    }
+
+    /** Notes that the next test begins. */
+    public synchronized void beginTest() {
+        topicsOfTest.clear();
+    }
+
+    /** {@return the ids of the topics with this name that have acknowledged records since {@link #beginTest}} */
+    public synchronized List<String> idsInTest(String topic) {
+        return topicsOfTest.entrySet().stream()
+                .filter(each -> each.getValue().equals(topic))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** {@return how many batches are recorded} */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 /** Checks of effects against the topics of real brokers, which record no history. */
@@ -97,5 +99,28 @@ class EffectsOnRealKafkaTest {
         cluster.deleteTopic("passing");
 
         cluster.check();
+    }
+
+    @Test
+    void recordOfATopicThatWasCreatedAgainDoesNotPassUntilTheNextTest(
+            Cluster cluster, World world, KafkaProducer<String, String> producer) throws Exception {
+        Effects<String> sent = world.effects("sent");
+        cluster.createTopic(TopicSpec.of("renewed", 1, 1));
+        producer.send(new ProducerRecord<>("renewed", "coat")).get();
+        cluster.deleteTopic("renewed");
+        cluster.createTopic(TopicSpec.of("renewed", 1, 1));
+        try (KafkaProducer<String, String> next = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            next.send(new ProducerRecord<>("renewed", "hat")).get();
+        }
+        sent.add("hat");
+
+        assertThatThrownBy(() -> sent.check().atLeastOnce("renewed"))
+                .hasMessageContaining("the topic renewed was deleted with acknowledged records");
+
+        ClusterParts.of(cluster).engine().forgetEarlierTests();
+        sent.check().atLeastOnce("renewed");
     }
 }
