@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +68,29 @@ class ExplorationResultTest {
         @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisClient client) {
             assertThat(client.incr("count")).isOne();
+        }
+    }
+
+    @Test
+    void explorationFailsIfLaterRunsSkipTheirWork() {
+        SurvivingTestCase.ROW_COUNT.set(0);
+
+        assertThat(failures(run(SurvivingTestCase.class, Explorations.WITHOUT_WORKERS)))
+                .singleElement()
+                .asString()
+                .contains("no case could be judged", "If a table or a file survives a run");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class SurvivingTestCase {
+
+        static final AtomicInteger ROW_COUNT = new AtomicInteger();
+
+        @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            if (ROW_COUNT.incrementAndGet() <= 2) {
+                retrying(redis, client -> client.incr("count"));
+            }
         }
     }
 

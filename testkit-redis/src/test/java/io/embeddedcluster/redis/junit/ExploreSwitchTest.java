@@ -11,7 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.RepeatedTest;
@@ -138,6 +141,22 @@ class ExploreSwitchTest {
                 throw new IllegalStateException("the cleanup sees a wrong count");
             }
         }
+    }
+
+    @Test
+    void testOfWhichExceptLeavesNothingIsListedAndPasses() {
+        PrintStream console = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(failures(run(CleanupTestCase.class, ON, WITHOUT_WORKERS, "embeddedcluster.explore.except=INCR")))
+                    .isEmpty();
+        } finally {
+            System.setOut(console);
+        }
+
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .containsPattern("The switch has judged no case of these tests: .*counts");
     }
 
     @Test
