@@ -124,7 +124,23 @@ public record Summary(
         if (!obstacle.isEmpty() || isWithoutResult()) {
             return "Result: " + (obstacle.isEmpty() ? "no case could be judged." : "not explored.");
         }
-        return "Result: " + (findCount == 0 ? "no find" : number(findCount, "find")) + ".";
+        return "Result: " + (findCount == 0 ? "no find" : number(findCount, "find")) + "."
+                + (openFailureCount() == 0
+                        ? ""
+                        : " The test has failed in " + number(openFailureCount(), "case")
+                                + " that could not be judged.");
+    }
+
+    /** {@return in how many cases the test has failed after a fault, and the testkit can neither blame nor clear the application} */
+    public long openFailureCount() {
+        return rows.stream()
+                .filter(row -> row.result() == Result.NO_WITNESS || row.result() == Result.FAULT_LASTED)
+                .count();
+    }
+
+    /** {@return how many cases have passed or failed for certain} */
+    public long judgedCount() {
+        return rows.stream().filter(row -> row.result().isJudged()).count();
     }
 
     private long count(Result.Category category) {

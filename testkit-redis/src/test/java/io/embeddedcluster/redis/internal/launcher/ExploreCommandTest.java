@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +49,8 @@ class ExploreCommandTest {
                 try {
                     reply = ask("REDIS_NODES", arguments[0]);
                 } catch (IOException lost) {
-                    if (arguments[1].equals("gives-up")) {
+                    if (arguments[1].equals("gives-up")
+                            || (arguments[1].equals("dies-of-reset") && lost instanceof SocketException)) {
                         throw lost;
                     }
                 }
@@ -267,6 +269,20 @@ class ExploreCommandTest {
                 .contains("0 violations, 0 deadlines, 3 unknown", "Result: no case could be judged.")
                 .doesNotContain("Fault: ");
         assertThat(program(List.of("merge", folder.toString())).status()).isOne();
+    }
+
+    @Test
+    void commandThatCrashesInMostCasesDoesNotPass() throws Exception {
+        Result result = explore("SADD cart coat", "dies-of-reset", "--parallel", "1");
+
+        assertThat(result.output())
+                .contains("1 passed, 0 violations, 0 deadlines, 2 unknown", "(expected: --application")
+                .endsWith("The test has failed in 2 cases that could not be judged.\n");
+        assertThat(result.status()).isOne();
+        assertThat(program(List.of("merge", folder.toString())).status()).isOne();
+        assertThat(program(List.of("merge", "--fail", "violation,deadline", folder.toString()))
+                        .status())
+                .isZero();
     }
 
     @Test
