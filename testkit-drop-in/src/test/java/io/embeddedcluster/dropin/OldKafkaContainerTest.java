@@ -1,5 +1,7 @@
 package io.embeddedcluster.dropin;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,13 @@ class OldKafkaContainerTest {
                         .withNetworkAliases("zookeeper")
                         .withEnv("ZOOKEEPER_CLIENT_PORT", "2181")) {
             zookeeper.start();
+            try (KafkaContainer refused = new KafkaContainer(image)
+                    .withNetwork(network)
+                    .withExternalZookeeper("zookeeper:2181")
+                    .withEnv("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:1,2@b:1")) {
+                // The ZooKeeper must be free for the next broker.
+                assertThatThrownBy(refused::start).hasStackTraceContaining("several containers");
+            }
             for (var kafka : List.of(
                     new KafkaContainer(image),
                     new KafkaContainer(image).withKraft(),

@@ -7,10 +7,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 
@@ -28,10 +31,22 @@ public record PlatformFile(Map<String, String> values, Properties ofJunit) {
     /** The parameters of which the user has been warned. */
     private static final Set<String> LOST = ConcurrentHashMap.newKeySet();
 
+    /** The values that {@link #setting} has read from the file of each class path. */
+    private static final Map<ClassLoader, Map<String, Optional<String>>> SETTINGS =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     /** {@return a setting of the JVM or of this file} It also works in a project without JUnit Jupiter. */
     public static Optional<String> setting(String name) {
         return JvmSettings.value(name)
-                .or(() -> Optional.ofNullable(read(name).values().get(name)));
+                .or(() -> SETTINGS.computeIfAbsent(loader(), first -> new ConcurrentHashMap<>())
+                        .computeIfAbsent(
+                                name,
+                                first -> Optional.ofNullable(read(name).values().get(name))));
+    }
+
+    private static ClassLoader loader() {
+        return Objects.requireNonNullElseGet(
+                Thread.currentThread().getContextClassLoader(), ClassLoader::getSystemClassLoader);
     }
 
     /**
@@ -41,9 +56,7 @@ public record PlatformFile(Map<String, String> values, Properties ofJunit) {
      * @throws IllegalArgumentException if the file is malformed
      */
     static PlatformFile read(String prefix) {
-        URL file = Optional.ofNullable(Thread.currentThread().getContextClassLoader())
-                .orElseGet(ClassLoader::getSystemClassLoader)
-                .getResource(NAME);
+        URL file = loader().getResource(NAME);
         if (file == null) {
             return new PlatformFile(Map.of(), new Properties());
         }

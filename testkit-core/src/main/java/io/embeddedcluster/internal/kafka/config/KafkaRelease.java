@@ -52,6 +52,13 @@ public final class KafkaRelease {
         this.topicConfigs = OlderTopicConfigs.of(name);
     }
 
+    /** {@return the names of all releases, such as {@code 3.9}} */
+    public static Set<String> names() {
+        Set<String> names = new TreeSet<>(read().stringPropertyNames());
+        names.add(NEWEST.name);
+        return names;
+    }
+
     /**
      * Returns a release.
      *
@@ -67,9 +74,7 @@ public final class KafkaRelease {
         Properties releases = read();
         String apis = releases.getProperty(name);
         if (apis == null) {
-            Set<String> known = new TreeSet<>(releases.stringPropertyNames());
-            known.add(NEWEST.name);
-            throw new IllegalArgumentException("kafkaVersion: " + version + " (expected: one of " + known + ")");
+            throw new IllegalArgumentException("kafkaVersion: " + version + " (expected: one of " + names() + ")");
         }
         Map<ApiKey, Short> highestVersions = new EnumMap<>(ApiKey.class);
         Set<ApiKey> refused = EnumSet.noneOf(ApiKey.class);

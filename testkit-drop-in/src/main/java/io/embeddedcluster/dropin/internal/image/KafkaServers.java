@@ -6,6 +6,7 @@ import io.embeddedcluster.dropin.internal.served.KafkaSetup;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.TranslatedPort;
+import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
 import io.embeddedcluster.world.RunningCluster;
@@ -19,14 +20,17 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Brokers instead of a container of Kafka or of Redpanda. */
 final class KafkaServers implements Servers {
     static final String REDPANDA = "(redpandadata|vectorized)/redpanda";
 
     /** The releases that the brokers can look like, as {@link ImageName#release} has them. */
-    private static final NavigableSet<Integer> RELEASES =
-            new TreeSet<>(List.of(208, 303, 306, 309, 400, 401, 402, 403, 404));
+    private static final NavigableSet<Integer> RELEASES = KafkaRelease.names().stream()
+            .map(name -> name.split("\\.", 2))
+            .map(parts -> 100 * Integer.parseInt(parts[0]) + Integer.parseInt(parts[1]))
+            .collect(Collectors.toCollection(TreeSet::new));
 
     /** Confluent Platform 7.6 has Kafka 3.6. */
     private static final int CONFLUENT_LEAD = 400;
@@ -69,17 +73,22 @@ final class KafkaServers implements Servers {
                 .filter(address -> !address.startsWith("localhost:"))
                 .map(recipe.surroundings()::locate);
         Optional<Surroundings> earlier = ensemble.map(address -> ENSEMBLES.putIfAbsent(address, recipe.surroundings()));
-        if (setup.configs().getOrDefault("controller.quorum.voters", "").contains(",")
-                || earlier.filter(container -> !container.equals(recipe.surroundings()))
-                        .isPresent()) {
-            throw new IllegalArgumentException(
-                    "a Kafka cluster of several containers (expected: one container; the setting embeddedcluster.brokers gives it more brokers)");
+        Optional<String> claimed = ensemble.filter(any -> earlier.isEmpty());
+        try {
+            if (setup.configs().getOrDefault("controller.quorum.voters", "").contains(",")
+                    || earlier.filter(container -> !container.equals(recipe.surroundings()))
+                            .isPresent()) {
+                throw new IllegalArgumentException(
+                        "a Kafka cluster of several containers (expected: one container; the setting embeddedcluster.brokers gives it more brokers)");
+            }
+            ensemble.ifPresent(builder::quorumConnectString);
+            KafkaServers servers = new KafkaServers(recipe, setup, builder.start(), claimed);
+            servers.advertise(setup.configs().getOrDefault("advertised.listeners", ""));
+            return servers;
+        } catch (RuntimeException failure) {
+            claimed.ifPresent(ENSEMBLES::remove);
+            throw failure;
         }
-        ensemble.ifPresent(builder::quorumConnectString);
-        KafkaServers servers =
-                new KafkaServers(recipe, setup, builder.start(), ensemble.filter(any -> earlier.isEmpty()));
-        servers.advertise(setup.configs().getOrDefault("advertised.listeners", ""));
-        return servers;
     }
 
     private static Map<String, String> configs(Recipe recipe) {
