@@ -2,10 +2,14 @@ package io.embeddedcluster.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.Cluster;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +108,38 @@ class ExploredClustersTest {
 
         assertThat(build.failures).as(build.summary()).isEmpty();
         assertThat(build.summary()).containsPattern("passed: .*late-answer");
+    }
+
+    @Test
+    void lossOfTheLastReplicaIsNotBlamedOnTheApplication() {
+        Build build =
+                Build.withSwitch(OneRecordTestCase.class, "answer,request,leader,close-,outage,restart-,refuse-,then");
+        assertThat(build.failures).as(build.summary()).isEmpty();
+        assertThat(build.summary()).containsPattern("passed: .*lose-last-replica");
+    }
+
+    @Testcontainers
+    @SuppressWarnings("deprecation") // Each release of Testcontainers has this class.
+    static class OneRecordTestCase {
+        @Container
+        final org.testcontainers.containers.KafkaContainer kafka =
+                new org.testcontainers.containers.KafkaContainer(DockerImageName.parse("confluentinc/cp-kafka:7.4.0"));
+
+        @Test
+        void test() throws Exception {
+            try (KafkaProducer<String, String> shop = new KafkaProducer<>(
+                    Map.of("bootstrap.servers", kafka.getBootstrapServers()),
+                    new StringSerializer(),
+                    new StringSerializer())) {
+                shop.send(new ProducerRecord<>("orders", "a coat")).get();
+            }
+            Thread.sleep(5_000); // The fault goes on after the answer. A worker skips this time.
+            Cluster cluster = DropIn.clusterOf(kafka);
+            cluster.await()
+                    .until(
+                            "the order is stored",
+                            () -> !cluster.records("orders").isEmpty());
+        }
     }
 
     @Testcontainers
