@@ -34,6 +34,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.worker",
             ".internal.world",
             ".internal.moment",
+            ".internal.source",
             ".internal.application",
             ".internal.toxiproxy",
             ".internal.report",
@@ -93,6 +94,7 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.worker",
                         "..internal.world",
                         "..internal.moment",
+                        "..internal.source",
                         "..internal.application")
                 .or(belongToAnyOf(Polling.class, Wakeups.class, World.class, TrustedCertificate.class))
                 .or(simpleName("Deadline"));

@@ -49,6 +49,12 @@ class ExploredSendersTest {
     }
 
     @Test
+    void connectionThatTheTestOpensLateIsTheTests() {
+        assertThat(summary(LateConnectionTestCase.class))
+                .containsPattern("PUBLISH of queue refunds\n  left out, because the test itself.*nack");
+    }
+
+    @Test
     void instanceMayReachItsClusterThroughALink() {
         assertThat(summary(LinkTestCase.class)).contains("EFFECT shipped by shipper");
     }
@@ -137,6 +143,26 @@ class ExploredSendersTest {
                 return consume(factory, shipped.by(instance));
             });
             send(world, shop, "orders", shipped);
+        }
+    }
+
+    /** The test is in no wait at the first receipt, and in no call when its second message arrives. */
+    @EmbeddedRabbit(
+            nodes = 1,
+            queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "refunds")})
+    static class LateConnectionTestCase {
+        @ExploreTest(seconds = 1, except = "lose-")
+        void test(World world, ConnectionFactory factory, Channel shop) throws Exception {
+            Effects<String> shipped = world.effects("shipped");
+            Connection shipper = consume(factory, shipped);
+            try (shipper;
+                    Connection support = factory.newConnection()) {
+                shop.basicPublish("", "orders", null, new byte[0]);
+                while (shipped.count() == 0 && shipper.isOpen()) {
+                    Thread.onSpinWait();
+                }
+                send(world, support.createChannel(), "refunds", shipped);
+            }
         }
     }
 }

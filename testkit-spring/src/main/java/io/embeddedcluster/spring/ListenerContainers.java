@@ -33,7 +33,7 @@ record ListenerContainers(ApplicationContext context, TestSources ofTests) {
 
     private static final String HANDLER_METHOD = "org.springframework.messaging.handler.HandlerMethod";
 
-    private List<Lifecycle> all() {
+    List<Lifecycle> all() {
         Stream<?> ofRegistries = REGISTRIES.stream()
                 .flatMap(type -> ClusterBeans.ofType(context, type))
                 .map(registry -> ReflectionTestUtils.<Collection<?>>invokeMethod(registry, "getListenerContainers"))

@@ -34,6 +34,12 @@ final class SpringApplication extends HostedApplication {
     }
 
     @Override
+    public boolean hasOnlyListenersOfTest() {
+        ListenerContainers containers = containers();
+        return !containers.all().isEmpty() && containers.ofApplication().isEmpty();
+    }
+
+    @Override
     public Runnable kill(boolean dropsUnsentRecords) {
         ListenerContainers containers = containers();
         List<Lifecycle> running =

@@ -22,7 +22,8 @@ import org.springframework.test.util.ReflectionTestUtils;
 
 /**
  * Lets the template beans of an application note whether the test or the application sends each message. The test sends a message if its class has
- * called the template, and no bean of the application is between them. This class links to none of the templates, and changes no message.
+ * called the template, and neither a bean of the application nor a class of its main sources is between them.
+ * This class links to none of the templates, and changes no message.
  *
  * <p>Threading: the hooks run on any thread.
  */
@@ -40,7 +41,7 @@ final class TemplateSenders {
     private final KnownSenders senders;
     private final Predicate<String> isClassOfTest;
     private final TestSources ofTests;
-    private final Map<Class<?>, Boolean> areBeans = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Boolean> areOfApplication = new ConcurrentHashMap<>();
 
     TemplateSenders(
             ApplicationContext context, KnownSenders senders, Predicate<String> isClassOfTest, TestSources ofTests) {
@@ -168,26 +169,27 @@ final class TemplateSenders {
         }
     }
 
-    /** {@return the side to which the present call belongs} A plain class between the test and the template can be a helper of the test. */
+    /** {@return the side to which the present call belongs} A helper of the test can stand between the test and the template. */
     private Sender sender() {
         List<Class<?>> callers = STACK.walk(frames ->
                 frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass).toList());
         List<Class<?>> between = callers.stream()
                 .takeWhile(type -> !isClassOfTest.test(type.getName()))
                 .toList();
-        return between.size() < callers.size() && between.stream().noneMatch(this::isBeanOfApplication)
+        return between.size() < callers.size() && between.stream().noneMatch(this::isOfApplication)
                 ? Sender.TEST
                 : Sender.APPLICATION;
     }
 
     /** The application can have a subclass of a template, and a spy is such a subclass too. */
-    private boolean isBeanOfApplication(Class<?> type) {
-        return areBeans.computeIfAbsent(
+    private boolean isOfApplication(Class<?> type) {
+        return areOfApplication.computeIfAbsent(
                 type,
                 first -> Stream.<Class<?>>iterate(
                                         type, each -> each != null && each != Object.class, Class::getSuperclass)
                                 .noneMatch(each -> LIBRARIES.stream().anyMatch(each.getName()::startsWith))
                         && !ofTests.have(type)
-                        && context.getBeanNamesForType(type, true, false).length > 0);
+                        && (ofTests.isOfMainSources(type)
+                                || context.getBeanNamesForType(type, true, false).length > 0));
     }
 }

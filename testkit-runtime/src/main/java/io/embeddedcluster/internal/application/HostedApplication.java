@@ -32,6 +32,9 @@ public abstract class HostedApplication {
     /** {@return why {@link #kill} cannot stop this application} */
     public abstract Optional<String> obstacle();
 
+    /** {@return whether the framework runs listeners for messages, and all of them come from the sources of the tests} */
+    public abstract boolean hasOnlyListenersOfTest();
+
     /**
      * Ends the consumers in the middle of their work. No server must be reachable meanwhile.
      *

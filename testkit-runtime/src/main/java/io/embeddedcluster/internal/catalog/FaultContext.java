@@ -30,6 +30,9 @@ public interface FaultContext {
     /** As {@link #sleep}, but ends early if the server reports that the connection of the held response has ended. */
     void sleepWhileConnected(Duration time);
 
+    /** {@return whether the server has reported that the connection of the held request or response has ended} */
+    boolean isDisconnected();
+
     /** Waits for a condition, but not longer than the limit. */
     void await(Duration limit, BooleanSupplier condition);
 

@@ -111,6 +111,14 @@ public class SystemAdapter {
         return List.of();
     }
 
+    /**
+     * {@return the full names of the client methods in which a thread waits for the answer to this request, before it can send its first message}
+     * Threading: any thread.
+     */
+    public List<String> preparingMethods(String api) {
+        return List.of();
+    }
+
     /** {@return the beginnings of the names of the classes that only a consumer runs, if it has connections of its own} Threading: any thread. */
     public List<String> consumerPackages() {
         return List.of();
@@ -149,6 +157,11 @@ public class SystemAdapter {
     /** {@return a name for what the servers keep for the sender of a request, such as its session} Threading: any thread. */
     public Optional<String> presence(EdgeRequest request) {
         return Optional.empty();
+    }
+
+    /** {@return how many keys of the running servers have expired; 0 if the engine does not know it} */
+    public long expiredCount() {
+        return 0;
     }
 
     /** Ends one {@link #presence} at once, as the servers would do after their timeout. Does nothing if the engine cannot do this. */

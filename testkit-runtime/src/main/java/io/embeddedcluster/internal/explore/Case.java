@@ -1,10 +1,15 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.Experiment;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.Moments;
 import java.io.Serializable;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -13,14 +18,28 @@ import java.util.stream.Collectors;
  *
  * @param position which occurrence of the moment gets the first fault: {@code middle}, {@code first} or {@code last}
  * @param aims one fault, or two faults at the same moment
+ * @param delay zero, unless the case only delays its request
  */
-record Case(String position, List<ArmedFault.Aim> aims) implements Serializable {
+record Case(String position, List<ArmedFault.Aim> aims, Duration delay) implements Serializable {
 
     private static final Map<Experiment, Map<String, String>> VARIANTS = Map.of(
             Experiment.UNSERVED,
             Map.of("lose-answer", "lose-request", "close-after", "lose-request"),
             Experiment.SHORTER,
             Map.of("outage", "short-outage"));
+
+    /** The usual clients give a call two seconds or more. After its timeout, a client can repeat the call. */
+    private static final Duration LONGEST_DELAY = Duration.ofMillis(1_500);
+
+    Case(String position, List<ArmedFault.Aim> aims) {
+        this(position, aims, Duration.ZERO);
+    }
+
+    List<ArmedFault> prepareFaults(Moments moments) {
+        return aims.stream()
+                .map(aim -> delay.isZero() ? new ArmedFault(moments, aim) : ArmedFault.delaying(moments, aim, delay))
+                .toList();
+    }
 
     String moment() {
         return aims.get(0).moment();
@@ -45,6 +64,18 @@ record Case(String position, List<ArmedFault.Aim> aims) implements Serializable 
                                 .map(aim -> new ArmedFault.Aim(
                                         aim.moment(), aim.call(), others.getOrDefault(aim.fault(), "")))
                                 .toList()));
+    }
+
+    /** {@return the case that an experiment runs} The fault has delayed its call at most until the failure. */
+    Case in(Experiment experiment, Evidence evidence) {
+        if (experiment != Experiment.DELAYED) {
+            return variant(experiment).orElse(this);
+        }
+        Duration sinceFault = Objects.requireNonNull(evidence.first().failure()).sinceFault();
+        return new Case(
+                position,
+                List.of(new ArmedFault.Aim(moment(), aims.get(0).call(), "late-request")),
+                Collections.min(List.of(sinceFault, LONGEST_DELAY)));
     }
 
     /** {@return a name that does not depend on how often the moment has come} */

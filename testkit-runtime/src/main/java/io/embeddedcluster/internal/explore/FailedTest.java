@@ -78,13 +78,18 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                                 .filter(pause -> pause.compareTo(NO_WAIT) < 0)
                                 .isPresent());
         facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
+        facts.put(Fact.CALL_DELAYED, hits().allMatch(Hit::delaysCall));
         facts.put(Fact.WORK_MISSING, !missingWork.isEmpty() || (mayBeClosed && hasBacklog));
         facts.put(Fact.DIVERTED, !differences.newDestinations().isEmpty() && !differences.hasLoss() && !hasBacklog);
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
         facts.put(Fact.RESUMED, times.stall().compareTo(times.sinceRecovery()) < 0);
         facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
-        facts.put(Fact.HIT_THE_TEST, mayComeFromInput(senders, missingWork) || cameOutOfOwnCall());
+        facts.put(
+                Fact.HIT_THE_TEST,
+                mayComeFromInput(senders, missingWork)
+                        || cameOutOfOwnCall()
+                        || (facts.getOrDefault(Fact.SURPLUS, false) && isOnlyRedeliveredToTest()));
         return new Failure(
                 source,
                 trial.symptom(exception),
@@ -100,6 +105,14 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
 
     boolean hasWaited() {
         return source == Source.MISSING_EFFECT || (source == Source.TEST && times.hasWaited());
+    }
+
+    /** A server may deliver a message twice, and a listener of the test is not the application. */
+    private boolean isOnlyRedeliveredToTest() {
+        return source == Source.TEST
+                && trial.hasOnlyListenersOfTest()
+                && Differences.ofWrites(differences.baselines(), differences.work())
+                        .isEmpty();
     }
 
     /** A lost or doubled input explains a missing or doubled effect, but not an effect of an aborted message, or a wrong order. */

@@ -65,7 +65,7 @@ final class FaultRun extends Run {
     static FaultRun further(Case planned, Baselines baselines, Experiment experiment) {
         return new FaultRun(
                 planned,
-                experiment == Experiment.UNSERVED ? ", to compare" : ", to confirm",
+                experiment == Experiment.UNSERVED || experiment == Experiment.DELAYED ? ", to compare" : ", to confirm",
                 baselines,
                 experiment,
                 null);
@@ -136,9 +136,7 @@ final class FaultRun extends Run {
             world.members().forEach(member -> member.active().unfired().silence());
             log = StepLog.begin(world.moments());
             senders = Senders.begin(world.moments(), baselines.first().counts());
-            armed = planned.aims().stream()
-                    .map(aim -> new ArmedFault(world.moments(), aim))
-                    .toList();
+            armed = planned.prepareFaults(world.moments());
             faults = armed.stream().map(ArmedFault::arm).toList();
             if (experiment == Experiment.HELD_TEST) {
                 SkippedTime.afterNextWait(test, this::holdTest);

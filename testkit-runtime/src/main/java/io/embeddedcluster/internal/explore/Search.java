@@ -280,8 +280,7 @@ final class Search {
         private Optional<CaseResult> execute(Experiment experiment) {
             long turnNanos = System.nanoTime();
             CompletableFuture<Outcome> end = runs.begin(
-                    run.way().runner(),
-                    FaultRun.further(planned.variant(experiment).orElse(planned), baselines, experiment));
+                    run.way().runner(), FaultRun.further(planned.in(experiment, evidence), baselines, experiment));
             if (experiment == Experiment.REPEAT || experiment == Experiment.WATCHED_REPEAT) {
                 controlsBeside(end, turnNanos);
             }
@@ -322,7 +321,9 @@ final class Search {
                     "run " + run.number() + ", and confirmed after " + elapsed().toSeconds() + " s";
             Showing showing = new Showing(
                     result, evidence, when, spec.accepted().hint(spec.test(), planned), failsTest, isTooLong);
-            boolean isInOwnJvm = failsTest && !isTooLong;
+            boolean needsRealTime =
+                    run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME && Judge.needsRealTime(evidence);
+            boolean isInOwnJvm = (failsTest || needsRealTime) && !isTooLong;
             if (isInOwnJvm) {
                 makeRoomForOwnJvm();
             }

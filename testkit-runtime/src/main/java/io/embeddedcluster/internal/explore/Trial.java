@@ -41,6 +41,11 @@ public interface Trial {
         return true;
     }
 
+    /** {@return whether the test has listeners for messages, and the application has no known listener} */
+    default boolean hasOnlyListenersOfTest() {
+        return false;
+    }
+
     /** {@return whether a class with this name is the test itself} */
     default boolean isClassOfTest(String name) {
         return false;

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.Dismissal;
 import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.explore.Trial;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,7 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
     @Override
     public void whenWorldRuns(Runnable action) {
         Runnable withSenders = () -> {
+            world().moments().noteTest(TestCode.of(context.getRequiredTestClass()));
             HostedApplication.ofThisThread()
                     .ifPresent(application -> world().clusters()
                             .forEach(cluster -> application.noteSenders(cluster, this::isClassOfTest)));
@@ -106,6 +108,14 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
                 || HostedApplication.ofThisThread().isPresent()
                 || TestWorlds.declarations(context).stream()
                         .anyMatch(declaration -> declaration.otherOwner().isPresent());
+    }
+
+    @Override
+    public boolean hasOnlyListenersOfTest() {
+        return world().moments().applications().isEmpty()
+                && HostedApplication.ofThisThread()
+                        .filter(HostedApplication::hasOnlyListenersOfTest)
+                        .isPresent();
     }
 
     @Override

@@ -93,6 +93,13 @@ public final class ArmedFault implements Moments.Listener {
         moments.members().forEach(member -> ofRequests.put(member, FaultCatalog.ofRequests(moments, member)));
     }
 
+    /** {@return a fault that only delays the request of an aim} */
+    public static ArmedFault delaying(Moments moments, Aim aim, Duration delay) {
+        ArmedFault fault = new ArmedFault(moments, aim);
+        fault.ofRequests.replaceAll((member, usual) -> List.of(LateRequest.faultType(aim.fault(), moments, delay)));
+        return fault;
+    }
+
     /** {@return the names of the faults that the world has now} */
     public SortedSet<String> knownFaultTypes() {
         return Stream.concat(ofEffects.stream(), ofRequests.values().stream().flatMap(List::stream))

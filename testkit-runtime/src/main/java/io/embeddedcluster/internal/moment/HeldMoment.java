@@ -131,6 +131,11 @@ final class HeldMoment implements FaultContext {
         }
     }
 
+    @Override
+    public boolean isDisconnected() {
+        return disconnect.isDone();
+    }
+
     private void noteEndOfTest() {
         if (endOfTest.isDone()) {
             wasCutShort = true;

@@ -48,6 +48,16 @@ public record Hit(
         return isCall() && faultType.verdict().isPresent();
     }
 
+    /** {@return whether a fault of the servers has come at a read or a write} */
+    public boolean delaysCall() {
+        return isCall() && occurrence.role() != RequestRole.SENDS && !strikesApplication();
+    }
+
+    private boolean strikesApplication() {
+        return !Collections.disjoint(
+                faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT));
+    }
+
     private boolean isCall() {
         return !occurrence.isEffect()
                 && Set.of(RequestRole.SENDS, RequestRole.WRITES, RequestRole.READS)
@@ -62,8 +72,7 @@ public record Hit(
 
     /** {@return the part of the world that the fault has struck: the application, or the first node of a cluster or link} */
     public String part() {
-        return !Collections.disjoint(
-                        faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT))
+        return strikesApplication()
                 ? "application"
                 : occurrence.member().cluster().nodes().get(0).name();
     }

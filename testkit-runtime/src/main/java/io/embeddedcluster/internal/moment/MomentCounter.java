@@ -64,7 +64,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final Map<String, Tally> widest = new LinkedHashMap<>();
     private final Set<String> sentFirst = new HashSet<>();
     private final Map<RequestSubject, ClusterParts> sentTo = new LinkedHashMap<>();
-    private final SendLog sendLog = new SendLog();
+    private final SendLog sendLog;
     private final Set<String> received = new LinkedHashSet<>();
     private final Set<String> receivers = new HashSet<>();
 
@@ -80,6 +80,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private MomentCounter(Moments moments) {
         this.moments = moments;
+        this.sendLog = new SendLog(moments);
         this.wrongAddresses = new WrongAddresses(moments);
     }
 
@@ -88,6 +89,11 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         MomentCounter counter = new MomentCounter(moments);
         counter.removal = moments.listen(counter);
         return counter;
+    }
+
+    @Override
+    public synchronized void prepares(Occurrence request) {
+        sendLog.prepares(request);
     }
 
     @Override

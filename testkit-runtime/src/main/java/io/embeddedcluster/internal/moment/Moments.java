@@ -16,6 +16,7 @@ import io.embeddedcluster.internal.effect.EffectWatcher;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.journal.Wakeups;
+import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.Collections;
@@ -50,6 +51,9 @@ public final class Moments implements AutoCloseable {
         /** A client is about to start a consumer. This is no moment. */
         default void subscribes(Occurrence request) {}
 
+        /** A client makes a request that it needs before its first send. This is no moment. */
+        default void prepares(Occurrence request) {}
+
         /** As {@link EffectWatcher#judge}. */
         default List<Finding> judge(Supplier<List<Finding>> check) {
             return check.get();
@@ -67,6 +71,7 @@ public final class Moments implements AutoCloseable {
     private Optional<Runnable> effectWatch = Optional.empty();
     private volatile Optional<HostedApplication> killableContext = Optional.empty();
     private volatile boolean hasLookedForContext;
+    private volatile Optional<TestCode> testCode = Optional.empty();
 
     /** @param members of the world; the first member keeps the effects */
     public Moments(Supplier<List<ClusterParts>> members) {
@@ -90,6 +95,16 @@ public final class Moments implements AutoCloseable {
             hasLookedForContext = true;
         }
         return killableContext;
+    }
+
+    /** Notes the code of the test that uses the world. */
+    public void noteTest(TestCode code) {
+        testCode = Optional.of(code);
+    }
+
+    /** {@return the code of the test; empty for a command} */
+    Optional<TestCode> testCode() {
+        return testCode;
     }
 
     /** {@return a function that removes the listener} */
@@ -221,6 +236,10 @@ public final class Moments implements AutoCloseable {
             }
             if (role == RequestRole.SUBSCRIBES && side == FaultType.Side.BEFORE) {
                 listeners.forEach(listener -> listener.subscribes(occurrence(request, role, side)));
+            }
+            if (side == FaultType.Side.BEFORE
+                    && !adapter.preparingMethods(request.api()).isEmpty()) {
+                listeners.forEach(listener -> listener.prepares(occurrence(request, role, side)));
             }
             if (request.isFromNode()
                     || request.isInVain()

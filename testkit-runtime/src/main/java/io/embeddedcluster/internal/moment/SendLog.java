@@ -7,13 +7,16 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.KnownSenders;
 import io.embeddedcluster.internal.fault.KnownSenders.Sender;
+import io.embeddedcluster.internal.source.TestCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * Decides for each send of one run whether the test has made it. An instance is the application, and {@link KnownSenders} knows injected clients
+ * Decides for each send of one run whether the test has made it. An instance is the application, and so is each client if the {@link TestCode}
+ * cannot send. {@link KnownSenders} knows injected clients
  * and the templates of Spring. Any other client counts as the application's only if most of its sends follow a receipt, and the test can have had no
  * part in them: its class is in no call that sends, and it has not ended a wait since this receipt.
  *
@@ -37,11 +40,12 @@ final class SendLog {
     /** The evidence about the sends of one client whose sender is not known. */
     private static final class Client {
         private boolean isEarly;
+        private boolean isPreparedByTest;
         private int lookCount;
         private int doubtCount;
 
         boolean seemsToBeTest() {
-            return isEarly || (doubtCount > 0 && 2 * doubtCount >= lookCount);
+            return isEarly || (lookCount > 0 && (isPreparedByTest || 2 * doubtCount >= lookCount));
         }
     }
 
@@ -69,6 +73,12 @@ final class SendLog {
     }
 
     private final TestStack test = new TestStack();
+    private final boolean mayTestSend;
+    private final Predicate<String> isOfMainSources;
+
+    /** If the application has its own sources, neither a helper nor a consumer of the test does the work of the application. */
+    private final boolean isApplicationElsewhere;
+
     private final Map<ClientName, Client> clients = new HashMap<>();
     /** The lines at which the test waited at the last receipt; empty if it worked, or waited in a client. */
     private List<StackTraceElement> waitAtReceipt = List.of();
@@ -77,10 +87,36 @@ final class SendLog {
     private boolean isSenderOfTestKnown;
     private int lookCount;
     private int receiptCount;
+    private int sendCount;
+
+    SendLog(Moments moments) {
+        List<String> clientPackages = moments.members().stream()
+                .flatMap(member -> member.adapter().libraryPackages().stream())
+                .toList();
+        Optional<TestCode> code = moments.testCode();
+        mayTestSend = code.map(known -> known.maySend(clientPackages)).orElse(true);
+        isApplicationElsewhere = code.filter(TestCode::namesMainSources).isPresent();
+        isOfMainSources =
+                name -> code.filter(known -> known.isOfMainSources(name)).isPresent();
+    }
+
+    /** A test that does not wait for its message still waits for this request. Before the first receipt, it may prepare the application's clients. */
+    void prepares(Occurrence request) {
+        if (mayTestSend && hasReceipt && request.instance().isEmpty() && lookCount < MOST_LOOKS) {
+            Client client = clients.computeIfAbsent(ClientName.of(request), first -> new Client());
+            if (client.lookCount == 0) {
+                lookCount++;
+                List<String> methods = request.member()
+                        .adapter()
+                        .preparingMethods(request.request().api());
+                client.isPreparedByTest |= test.reaches(frame -> TestStack.isIn(methods, frame), isOfMainSources);
+            }
+        }
+    }
 
     /** {@return the send; empty if the occurrence sends no message} */
     Optional<Send> add(Occurrence occurrence) {
-        if (occurrence.isReceipt()) {
+        if (mayTestSend && occurrence.isReceipt()) {
             hasReceipt = true;
             waitAtReceipt = receiptCount++ < MOST_LOOKS
                             && waitsForOthers(occurrence.member().adapter())
@@ -97,18 +133,34 @@ final class SendLog {
         if (known.isEmpty() && isRequest) {
             observe(client, occurrence.member().adapter().sendingMethods());
         }
-        return Optional.of(new Send(occurrence, known, client));
+        boolean isSeen = known.isEmpty() && !client.isEarly && isTestInSend(occurrence);
+        return Optional.of(new Send(occurrence, isSeen ? Optional.of(Sender.TEST) : known, client));
+    }
+
+    /** The test and the application can share a pool of connections, so each send needs a look. A method can have the name of its command. */
+    private boolean isTestInSend(Occurrence send) {
+        List<String> methods = send.member().adapter().sendingMethods();
+        return isApplicationElsewhere
+                && !isSenderOfTestKnown
+                && sendCount++ < MOST_LOOKS
+                && test.reaches(
+                        frame -> TestStack.isIn(methods, frame)
+                                || frame.getMethodName()
+                                        .equalsIgnoreCase(send.request().api()),
+                        isOfMainSources);
     }
 
     /** A test that waits in a client can itself be the receiver, and then do the work of the application. */
     private boolean waitsForOthers(SystemAdapter adapter) {
         return test.waits()
                 && !test.callsOnItsThread(adapter.sendingMethods())
-                && !test.callsOnItsThread(adapter.clientPackages());
+                && (isApplicationElsewhere
+                        ? !test.reaches(frame -> TestStack.isIn(adapter.sendingMethods(), frame), name -> false)
+                        : !test.callsOnItsThread(adapter.clientPackages()));
     }
 
-    private static Optional<Sender> knownSender(Occurrence occurrence, boolean isRequest) {
-        if (occurrence.instance().isPresent()) {
+    private Optional<Sender> knownSender(Occurrence occurrence, boolean isRequest) {
+        if (!mayTestSend || occurrence.instance().isPresent()) {
             return Optional.of(Sender.APPLICATION);
         }
         KnownSenders senders = occurrence.member().senders();

@@ -26,13 +26,14 @@ public final class Senders implements Moments.Listener, AutoCloseable {
 
     private final Moments moments;
     private final MomentCounts withoutFaults;
-    private final SendLog log = new SendLog();
+    private final SendLog log;
     private final List<Send> sends = new ArrayList<>();
     private final Set<String> receivers = new HashSet<>();
     private Runnable removal = () -> {};
 
     private Senders(Moments moments, MomentCounts withoutFaults) {
         this.moments = moments;
+        this.log = new SendLog(moments);
         this.withoutFaults = withoutFaults;
     }
 
@@ -45,6 +46,11 @@ public final class Senders implements Moments.Listener, AutoCloseable {
         Senders senders = new Senders(moments, withoutFaults);
         senders.removal = moments.listen(senders);
         return senders;
+    }
+
+    @Override
+    public synchronized void prepares(Occurrence request) {
+        log.prepares(request);
     }
 
     @Override

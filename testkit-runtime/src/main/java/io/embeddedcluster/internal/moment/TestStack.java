@@ -39,7 +39,7 @@ public final class TestStack {
         return frames;
     }
 
-    private static boolean isIn(List<String> packages, StackTraceElement frame) {
+    static boolean isIn(List<String> packages, StackTraceElement frame) {
         return packages.stream().anyMatch((frame.getClassName() + "." + frame.getMethodName())::startsWith);
     }
 
@@ -79,6 +79,20 @@ public final class TestStack {
     boolean callsOnItsThread(List<String> packages) {
         List<StackTraceElement> frames = ownFrames(test.getStackTrace());
         return !frames.isEmpty() && calls(frames.get(0).getClassName(), packages, frames);
+    }
+
+    /**
+     * Returns whether the thread of the test is in a method that it has reached without the application.
+     *
+     * @param isOfApplication gets the name of a class
+     */
+    boolean reaches(Predicate<StackTraceElement> method, Predicate<String> isOfApplication) {
+        List<StackTraceElement> callers = Stream.of(test.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().startsWith(OF_JUNIT))
+                .dropWhile(method.negate())
+                .toList();
+        return !callers.isEmpty()
+                && callers.stream().map(StackTraceElement::getClassName).noneMatch(isOfApplication);
     }
 
     private static boolean calls(String caller, List<String> packages, List<StackTraceElement> oldestFirst) {

@@ -142,6 +142,13 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
+    public List<String> preparingMethods(String api) {
+        return api.equals("METADATA")
+                ? List.of("org.apache.kafka.clients.producer.KafkaProducer.waitOnMetadata")
+                : List.of();
+    }
+
+    @Override
     public List<String> sendingMethods() {
         return List.of("org.apache.kafka.clients.producer.");
     }

@@ -96,6 +96,11 @@ final class RabbitAdapter extends SystemAdapter {
     }
 
     @Override
+    public List<String> preparingMethods(String api) {
+        return api.equals("CHANNEL_OPEN") ? List.of("com.rabbitmq.client.impl.ChannelN.open") : List.of();
+    }
+
+    @Override
     public List<String> sendingMethods() {
         return Stream.of(
                         "ChannelN",

@@ -109,6 +109,11 @@ final class RedisAdapter extends SystemAdapter {
     }
 
     @Override
+    public long expiredCount() {
+        return operator.engine().expiredCount();
+    }
+
+    @Override
     public void expire(EdgeRequest request) {
         operator.engine().endLeases(address -> request.peer().endsWith(" " + address));
     }

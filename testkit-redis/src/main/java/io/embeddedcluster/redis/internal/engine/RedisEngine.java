@@ -237,6 +237,14 @@ public final class RedisEngine extends ServersEngine {
     }
 
     @Override
+    public long expiredCount() {
+        return slots.stream()
+                .mapToLong(slot -> slot.ask("count the expired keys", RedisNode::expiredCount)
+                        .orElse(0L))
+                .sum();
+    }
+
+    @Override
     public int endLeases(Predicate<String> addresses) {
         return slots.stream()
                 .mapToInt(slot -> slot.ask("let keys expire", node -> node.endLeases(addresses))

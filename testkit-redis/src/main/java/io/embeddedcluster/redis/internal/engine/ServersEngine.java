@@ -131,4 +131,9 @@ public abstract class ServersEngine extends LiveEngine {
     public int endLeases(Predicate<String> addresses) {
         return 0;
     }
+
+    /** {@return how many keys of the running servers have expired; 0 for real servers} */
+    public long expiredCount() {
+        return 0;
+    }
 }

@@ -6,6 +6,8 @@ public enum Experiment implements Decision {
     UNSERVED,
     /** The same fault ends sooner, so the test has more of its wait left. */
     SHORTER,
+    /** The request only comes late, with no error, loss or repetition. A test that fails alike assumes an order of concurrent calls. */
+    DELAYED,
     /** The same case, in turn with runs without faults. */
     REPEAT,
     /** As {@link #REPEAT}. After a failure, the testkit watches whether the application still works. */

@@ -44,6 +44,8 @@ public record Failure(
         READ_AFTER_ERROR,
         /** The fault has given a client an error, and no server has answered this call afterwards. */
         CALL_GIVEN_UP,
+        /** The faults have come at reads or writes, and have spared the application itself. So they may only have delayed a call. */
+        CALL_DELAYED,
         /** Writes, effects or messages are missing. */
         WORK_MISSING,
         /** A message has gone to a new topic or queue, and no other message is lost or waits. */

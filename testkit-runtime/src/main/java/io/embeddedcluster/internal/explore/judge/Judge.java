@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_DELAYED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_GIVEN_UP;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CHECKED_EARLY;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
@@ -21,12 +22,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Decides a case from its observations alone. A failed test has three harmless explanations, and a find must exclude all of them:
+ * Decides a case from its observations alone. A failed test has four harmless explanations, and a find must exclude all of them:
  *
  * <ol>
  *   <li>The application has passed the error of the fault on to the test, as it may. Then the test fails at once, and the history has no witness.
  *   <li>The test has judged before the application had finished. Then the application works on after the failure.
  *   <li>The test fails now and then anyway. Then it also fails without the fault.
+ *   <li>The test assumes that a call comes in time. Then it also fails if other clients only overtake this call.
  * </ol>
  */
 public final class Judge {
@@ -59,6 +61,15 @@ public final class Judge {
 
     /** {@return whether the find that {@link #suspect} has returned holds} */
     public static Decision confirm(Evidence evidence, Controls controls, boolean isTimeOver) {
+        if (mayAssumeTime(evidence)) {
+            List<Observation> delayed = evidence.of(Experiment.DELAYED);
+            if (delayed.isEmpty()) {
+                return Experiment.DELAYED;
+            }
+            if (delayed.get(0).faults() == Faults.WERE_UNDONE && failsAlike(delayed.get(0), evidence)) {
+                return Result.ASSUMES_TIME;
+            }
+        }
         List<Observation> repeats = evidence.repeats();
         List<Observation> failed = failedRepeats(evidence);
         if (!failed.isEmpty() && hasLateWork(failed.get(0))) {
@@ -83,6 +94,26 @@ public final class Judge {
         return failed.isEmpty() && needsWatch(failureOf(evidence.first()))
                 ? Experiment.WATCHED_REPEAT
                 : Experiment.REPEAT;
+    }
+
+    /** A call that comes late can do legal work that it would not have done in time, such as work under a lock that is free again. */
+    private static boolean mayAssumeTime(Evidence evidence) {
+        Failure failure = failureOf(evidence.first());
+        return failure.source() == Source.TEST
+                && failure.has(SURPLUS)
+                && failure.has(CALL_DELAYED)
+                && !failure.has(WITNESS)
+                && !failure.has(WORK_MISSING)
+                && evidence.of(Experiment.UNSERVED).isEmpty();
+    }
+
+    /**
+     * {@return whether a find must come again in real time, even if it fails no build} A test that stops at its first success can end before a legal
+     * duplicate, which skipped time brings sooner.
+     */
+    public static boolean needsRealTime(Evidence evidence) {
+        return failureOf(evidence.first()).source() == Source.TEST
+                && resultOf(evidence.first(), evidence) == Result.VIOLATION;
     }
 
     /** {@return the repeats in which the failure of the first run has come again} */

@@ -15,6 +15,7 @@ public enum Result implements Decision {
     NO_WITNESS(Category.UNKNOWN, "failed too soon to show a stall, and the servers have no witness of a bug"),
     FAULT_LASTED(Category.UNKNOWN, "failed before the application could recover"),
     JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),
+    ASSUMES_TIME(Category.UNKNOWN, "the test also fails if the request only comes late"),
     DIVERTED(Category.UNKNOWN, "the application moved a message to another place"),
     CUT_SHORT(Category.UNKNOWN, "the test passed before the fault was over"),
     NO_TARGET(Category.UNKNOWN, "the fault had nothing to act on"),

@@ -127,6 +127,23 @@ class JudgeTest {
                 .isEqualTo(Experiment.REPEAT);
     }
 
+    @Test
+    void surplusIsNoFindIfAMereDelayBringsItToo() {
+        Observation surplus = failed(Source.TEST, Faults.WERE_UNDONE, 2, 0, "SURPLUS CALL_DELAYED");
+        Observation afterExpiry = new Observation(Faults.HAD_NO_TARGET, surplus.failure());
+
+        assertThat(Judge.confirm(of(surplus), TWO_PASSED, false)).isEqualTo(Experiment.DELAYED);
+        assertThat(Judge.confirm(of(surplus).plus(Experiment.DELAYED, surplus), TWO_PASSED, false))
+                .isEqualTo(Result.ASSUMES_TIME);
+        assertThat(List.of(
+                        of(surplus).plus(Experiment.DELAYED, PASSED),
+                        of(surplus).plus(Experiment.DELAYED, afterExpiry),
+                        of(failed(Source.TEST, Faults.WERE_UNDONE, 2, 0, "SURPLUS CALL_DELAYED WITNESS")),
+                        of(failed(Source.BROKEN_PROMISE, Faults.WERE_UNDONE, 2, 0, "SURPLUS CALL_DELAYED"))))
+                .map(evidence -> Judge.confirm(evidence, TWO_PASSED, false))
+                .containsOnly(Experiment.WATCHED_REPEAT, Experiment.REPEAT);
+    }
+
     /** {@return the share of first failures that become finds, if the test fails at these rates with and without the fault} */
     private static double shareOfFinds(double withFault, double withoutFault) {
         RandomGenerator random = new SplittableRandom(1);

@@ -49,6 +49,10 @@ public final class Statistics {
         cell(counter)[0] += amount;
     }
 
+    public long count(Counter counter) {
+        return cell(counter)[0];
+    }
+
     private long[] cell(Counter counter) {
         return counts.computeIfAbsent(counter, first -> new long[1]);
     }

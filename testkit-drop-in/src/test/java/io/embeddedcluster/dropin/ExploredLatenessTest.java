@@ -1,0 +1,149 @@
+package io.embeddedcluster.dropin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.params.SetParams;
+
+/** A call that comes late is no bug, unless a timer of the application or of the server makes it one. */
+@Timeout(300)
+@Tag("comparison")
+class ExploredLatenessTest {
+    private static final String OTHER_FAULTS = "lose-answer,close-,outage,restart-,loading,then,";
+
+    private static String summary(Class<?> testCase, String except) {
+        return Build.of(
+                        testCase,
+                        Map.of(
+                                "embeddedcluster.explore", "true",
+                                "embeddedcluster.explore.fail", "none",
+                                "embeddedcluster.explore.workers", "1",
+                                "embeddedcluster.explore.seconds", "300",
+                                "embeddedcluster.explore.except", OTHER_FAULTS + except))
+                .summary();
+    }
+
+    @Test
+    void retryThatTakesAFreeLockIsNoFind() {
+        assertThat(summary(TwoCallersTestCase.class, "late-,DEL"))
+                .contains(" 0 violations", "the test also fails if the request only comes late: lose-request");
+    }
+
+    @Test
+    void lockThatExpiresDuringARetryIsAFind() {
+        assertThat(summary(ShortLockTestCase.class, "late-,key lock")).contains(" 1 violation");
+    }
+
+    @Test
+    void repetitionAfterATimeoutIsAFind() {
+        assertThat(summary(TimeoutTestCase.class, "lose-request"))
+                .contains(" 1 violation")
+                .doesNotContain("only comes late");
+    }
+
+    @Test
+    void warningMustComeInRealTimeToo() {
+        assertThat(summary(OnlyInWorkerTestCase.class, "lose-request"))
+                .contains(" 0 violations", "not in the run that was to show it");
+    }
+
+    @Testcontainers
+    abstract static class Retrying {
+        @Container
+        final GenericContainer<?> redis = new GenericContainer<>("redis:7").withExposedPorts(6379);
+
+        final AtomicInteger workCount = new AtomicInteger();
+
+        int timeoutMillis = 2_000;
+
+        <T> T call(Function<Jedis, T> command) {
+            try (Jedis client = new Jedis(redis.getHost(), redis.getMappedPort(6379), timeoutMillis)) {
+                return command.apply(client);
+            } catch (JedisConnectionException lost) {
+                after(1_200, () -> {}).join();
+                return call(command);
+            }
+        }
+
+        boolean lock(long millis) {
+            return call(client -> client.set(
+                            "lock", "taken", SetParams.setParams().nx().px(millis)))
+                    != null;
+        }
+
+        static CompletableFuture<Void> after(long millis, Runnable action) {
+            return CompletableFuture.runAsync(
+                    action,
+                    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, task -> new Thread(task).start()));
+        }
+    }
+
+    static class TwoCallersTestCase extends Retrying {
+        private void workUnlessLocked() {
+            if (lock(60_000)) {
+                after(700, workCount::incrementAndGet).join();
+                call(client -> client.del("lock"));
+            }
+        }
+
+        @Test
+        void test() {
+            CompletableFuture.allOf(after(0, this::workUnlessLocked), after(0, this::workUnlessLocked))
+                    .join();
+            assertThat(workCount).hasValue(1);
+        }
+    }
+
+    static class ShortLockTestCase extends Retrying {
+        private void workOnce() {
+            if (lock(200) && !call(client -> client.exists("lock-done"))) {
+                workCount.incrementAndGet();
+                call(client -> client.incr("shipped"));
+                call(client -> client.set("lock-done", "yes"));
+            }
+        }
+
+        @Test
+        void test() {
+            call(Jedis::ping);
+            CompletableFuture.allOf(after(0, this::workOnce), after(800, this::workOnce))
+                    .join();
+            assertThat(workCount).hasValue(1);
+        }
+    }
+
+    static class TimeoutTestCase extends Retrying {
+        @Test
+        void test() {
+            timeoutMillis = 1_000;
+            long count = call(client -> client.incr("count"));
+            assertThat(count).isOne();
+        }
+    }
+
+    static class OnlyInWorkerTestCase extends Retrying {
+        @Test
+        void test() {
+            long count = call(client -> client.incr("count"));
+            if (ManagementFactory.getRuntimeMXBean()
+                    .getInputArguments()
+                    .toString()
+                    .contains("-Xbootclasspath/a:")) {
+                assertThat(count).isOne();
+            }
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.embeddedcluster.rabbitmq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.embeddedcluster.internal.source.TestCode;
+import io.embeddedcluster.support.ExplorationFiles;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** A message is no input of the test if the main sources send it. The tests compile a project with both kinds of sources. */
+@Timeout(300)
+@Tag("slow")
+class SendsOfMainSourcesTest {
+    private static final String MAIN = """
+            interface ShopChannel extends Channel {}
+            class Shop {
+                static void listen(Channel channel, DeliverCallback to) throws Exception { channel.basicConsume("orders", true, to, tag -> {}); }
+                static void publish(Channel channel) throws Exception { channel.basicPublish("", "orders", null, null); }
+            }
+            """;
+    private static final String SUPPORT = """
+            class Orders {
+                static void place(Channel channel) throws Exception { channel.basicPublish("", "orders", null, null); }
+            }
+            """;
+    private static final String TESTS = """
+            import io.embeddedcluster.rabbitmq.junit.*;
+            @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
+            class CallsService {
+                @io.embeddedcluster.world.junit.ExploreTest(except = {"lose-", "close-", "late-", "outage", "restart-", "block", "MESSAGE", "then"})
+                void test(Channel channel) throws Exception {
+                    var shipped = new java.util.concurrent.CompletableFuture<Delivery>();
+                    Shop.listen(channel, (tag, order) -> shipped.complete(order));
+                    Shop.publish(channel);
+                    shipped.get(1, java.util.concurrent.TimeUnit.SECONDS);
+                }
+            }
+            class CallsClient { void test(Channel channel) throws Exception { channel.basicPublish("", "", null, null); } }
+            class CallsSubtype { void test(ShopChannel channel) throws Exception { channel.basicPublish("", "", null, null); } }
+            class Inherits extends CallsClient {}
+            class HasHelper { CallsClient helper; }
+            class CallsSupport { void test() throws Exception { Orders.place(null); } }
+            class CallsOtherLibrary { void test(io.netty.channel.Channel channel) { channel.flush(); } }
+            class StartsProcess { ProcessBuilder sender = new ProcessBuilder(); }
+            """;
+
+    @TempDir
+    static Path folder;
+
+    private static URLClassLoader project;
+    private static String classPath = System.getProperty("java.class.path");
+
+    @BeforeAll
+    static void compileProject() throws IOException {
+        project = new URLClassLoader(
+                new URL[] {
+                    compile(MAIN, "shop/target/classes"),
+                    compile(SUPPORT, "shop-test-support/target/classes"),
+                    compile(TESTS, "shop/target/test-classes")
+                },
+                SendsOfMainSourcesTest.class.getClassLoader());
+    }
+
+    private static URL compile(String code, String place) throws IOException {
+        Path source =
+                Files.writeString(folder.resolve("Code.java"), "package shop; import com.rabbitmq.client.*;" + code);
+        Path classes = Files.createDirectories(folder.resolve(place));
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-cp",
+                                classPath,
+                                "-d",
+                                classes.toString(),
+                                source.toString()))
+                .isZero();
+        classPath += File.pathSeparator + classes;
+        return classes.toUri().toURL();
+    }
+
+    @AfterAll
+    static void closeProject() throws IOException {
+        project.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CallsService, false",
+        "CallsClient, true",
+        "CallsSubtype, true",
+        "Inherits, true",
+        "HasHelper, true",
+        "CallsSupport, true",
+        "CallsOtherLibrary, true",
+        "StartsProcess, true"
+    })
+    void testMaySendUnlessAllItsCallsAreKnown(String test, boolean maySend) throws Exception {
+        assertThat(TestCode.of(project.loadClass("shop." + test)).maySend(List.of("com.rabbitmq.client.")))
+                .isEqualTo(maySend);
+    }
+
+    @Test
+    void sendOfAServiceInTheThreadOfTheTestGetsItsFaults() throws Exception {
+        String summary = EngineTestKit.engine("junit-jupiter")
+                .configurationParameter("embeddedcluster.explore.workers", "0")
+                .selectors(selectClass(ExplorationFiles.forget(project.loadClass("shop.CallsService"))))
+                .execute()
+                .allEvents()
+                .reportingEntryPublished()
+                .stream()
+                .map(event -> event.getRequiredPayload(ReportEntry.class)
+                        .getKeyValuePairs()
+                        .getOrDefault("exploration", ""))
+                .collect(Collectors.joining());
+
+        assertThat(summary).contains("nack [1]").doesNotContain("left out", "the test's own call");
+    }
+}
