@@ -73,6 +73,26 @@ class WorkersTest {
 
     @Test
     @Tag("comparison")
+    void findDoesNotUseUpTheTimeOfTheOtherCases() {
+        EngineExecutionResults results = run(SlowFindTestCase.class, "embeddedcluster.explore.workers=1");
+
+        assertThat(summary(results)).contains(" s: 1 passed, 1 violation, 0 deadlines, 0 unknown, 0 not tried");
+    }
+
+    /** The run that shows the find lasts as long as the whole exploration may. */
+    @EmbeddedRedis(cluster = false)
+    static class SlowFindTestCase {
+        private static final int SECONDS = 3;
+
+        @ExploreTest(seconds = SECONDS, except = {"GET", "close", "late", "outage", "restart", "loading", "then"})
+        void test(RedisCluster redis) throws InterruptedException {
+            TimeUnit.SECONDS.sleep(SECONDS);
+            counts(redis);
+        }
+    }
+
+    @Test
+    @Tag("comparison")
     void greenTestRunsOnceAsAnOrdinaryTestUnlessItIsLong() {
         assertThat(invocations(run(QuickTestCase.class, TWO))).containsExactly("without faults");
 

@@ -56,6 +56,7 @@ final class Search {
     private Controls controls = new Controls(2, 0);
     private String firstFailureWithoutFault = "";
     private Duration limit;
+    private long givenBackUntilNanos = System.nanoTime();
     private boolean isStopped;
 
     private record OpenRun(Case planned, int number, Way way, long beginNanos, CompletableFuture<Outcome> end) {}
@@ -150,14 +151,24 @@ final class Search {
         open.remove(next);
         CaseResult result = judge(next);
         results.put(next.planned(), result);
+        if (result.result().isFind() && exploration.workers().isPresent()) {
+            giveTimeBack(next);
+        }
         isStopped |= result.result() == Result.NOT_TRIED
                 || (result.result().isFind() && exploration.spec().endsAtFirstFind());
+    }
+
+    /** A worker that hangs, or a find that waits in real time, must not use up the time of the other cases. Runs can overlap, so no time counts twice. */
+    private void giveTimeBack(OpenRun run) {
+        long nowNanos = System.nanoTime();
+        limit = limit.plusNanos(Math.min(nowNanos - run.beginNanos(), nowNanos - givenBackUntilNanos));
+        givenBackUntilNanos = nowNanos;
     }
 
     private CaseResult judge(OpenRun run) {
         Outcome first = Runs.await(run.end());
         if (first.ending() == Ending.LOST) {
-            limit = limit.plusNanos(System.nanoTime() - run.beginNanos()); // a worker that hangs costs only its case
+            giveTimeBack(run);
         }
         if (first.ending() == Ending.FAILED_OUTSIDE && first.report().isEmpty()) {
             remark("In a worker, " + run.planned().name() + " has failed outside of the test method"
