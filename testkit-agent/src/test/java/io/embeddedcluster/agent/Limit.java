@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,19 @@ enum Limit implements Scenario {
         }
         assertThat(ended).containsExactly(1, 2, 3);
     }),
+    JUMPS_ARE_NO_REAL_TIME(() -> {
+        TimeUnit.HOURS.sleep(1);
+        long beforeNanos = System.nanoTime();
+        long sumNanos = Agent.realClock().getAsLong() + Agent.skippedClock().getAsLong();
+        assertThat(sumNanos).isBetween(beforeNanos, System.nanoTime());
+        assertThat(Agent.skippedClock().getAsLong()).isPositive();
+    }),
+    REAL_TICK_COMES_WITHOUT_A_JUMP(() -> HandOver.withoutJump(() -> {
+        Future<?> tick = CompletableFuture.runAsync(() -> {}, Agent.realTicks());
+        while (!tick.isDone()) {
+            Thread.onSpinWait();
+        }
+    })),
     ROOM_IN_A_SMALL_BUFFER_IS_AWAITED(() -> HandOver.withoutJump(() -> {
         try (Connection connection = Connection.open();
                 Selector selector = Selector.open()) {

@@ -4,6 +4,8 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /** Installs the agent, and takes the orders of the worker, which calls these methods by reflection. Threading: any thread. */
 public final class Agent {
@@ -44,6 +46,21 @@ public final class Agent {
         if (waiter != null) {
             waiter.afterWait = task;
         }
+    }
+
+    /** {@return {@link System#nanoTime} without the jumps} */
+    public static LongSupplier realClock() {
+        return System::nanoTime;
+    }
+
+    /** {@return the sum of all jumps, in nanoseconds} */
+    public static LongSupplier skippedClock() {
+        return () -> SkippingClock.adjust(0);
+    }
+
+    /** {@return an executor that runs each task after at most 20 ms of real time, and never during a jump} A task must not wait or throw. */
+    public static Executor realTicks() {
+        return TIMEKEEPER::runAtNextTick;
     }
 
     /** {@return what has kept the clock from jumping since the last call, or an empty text} */

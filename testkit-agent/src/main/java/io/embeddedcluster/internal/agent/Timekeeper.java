@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.agent;
 
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -17,12 +19,16 @@ final class Timekeeper {
     /** The timekeeper looks for the reason if the clock has not jumped for this real time. */
     private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final Thread thread = new Thread(this::run, "embedded-cluster-timekeeper");
     private final AtomicReference<String> obstacle = new AtomicReference<>("");
     private final UnseenWaits unseenWaits = new UnseenWaits();
+    private final Queue<Runnable> dueAtTick = new ConcurrentLinkedQueue<>();
     private volatile String defect = "";
     private volatile boolean isAllowed;
     private int eagerCount;
+    private long tickRealNanos = System.nanoTime();
     private long calmSinceRealNanos = System.nanoTime();
 
     void start() {
@@ -44,9 +50,14 @@ final class Timekeeper {
         return defect.isEmpty() ? obstacle.getAndSet("") : defect;
     }
 
+    void runAtNextTick(Runnable task) {
+        dueAtTick.add(task);
+    }
+
     private void run() {
         while (true) {
             try {
+                tick();
                 LockSupport.parkNanos(look());
             } catch (RuntimeException | LinkageError problem) {
                 giveUp("the agent has failed with " + problem);
@@ -54,6 +65,15 @@ final class Timekeeper {
             }
             // An application can interrupt all threads of the JVM.
             boolean unusedInterrupted = Thread.interrupted();
+        }
+    }
+
+    private void tick() {
+        if (System.nanoTime() - tickRealNanos >= TICK_NANOS) {
+            tickRealNanos = System.nanoTime();
+            for (int count = dueAtTick.size(); count > 0; count--) {
+                dueAtTick.remove().run();
+            }
         }
     }
 

@@ -84,7 +84,9 @@ class WorkersTest {
     static class SlowFindTestCase {
         private static final int SECONDS = 3;
 
-        @ExploreTest(seconds = SECONDS, except = {"GET", "close", "late", "outage", "restart", "loading", "then"})
+        @ExploreTest(
+                seconds = SECONDS,
+                except = {"GET", "close", "late", "outage", "restart", "loading", "then"})
         void test(RedisCluster redis) throws InterruptedException {
             TimeUnit.SECONDS.sleep(SECONDS);
             counts(redis);
@@ -117,6 +119,9 @@ class WorkersTest {
         @ExploreTest(except = {"late", "outage", "restart", "loading", "then"})
         void test(RedisCluster redis) throws InterruptedException {
             TimeUnit.SECONDS.sleep(301);
+            assertThat(ClusterParts.of(redis).engine().journal().nowMicros())
+                    .as("cluster time, which counts the jumps")
+                    .isGreaterThan(TimeUnit.SECONDS.toMicros(150));
             retrying(redis, client -> client.sadd("cart", "coat"));
         }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine;
 
 import io.embeddedcluster.internal.journal.Wakeups;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -21,7 +22,9 @@ public final class Polling {
     /** A wait also pauses so long after an event. So many events cause one question, and the change that an event announces is complete. */
     private static final long SHORTEST_PAUSE_NANOS = Duration.ofMillis(1).toNanos();
 
-    private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
+    /** With skipped time, a longer pause costs nothing, but each question does. */
+    private static final long LONGEST_PAUSE_NANOS =
+            Duration.ofMillis(SkippedTime.hasAgent() ? 250 : 50).toNanos();
 
     /** A change without an event prolongs a wait by at most one part in so many. */
     private static final int WAIT_PER_PAUSE = 16;
@@ -29,7 +32,7 @@ public final class Polling {
     private Polling() {}
 
     /**
-     * Returns whether the condition became true in time. The pause is a sixteenth of the time waited, from 1 ms to 50 ms. If the condition throws
+     * Returns whether the condition became true in time. The pause is a sixteenth of the time waited, from 1 ms to 50 ms, or to 250 ms in a worker. If the condition throws
      * an exception, the wait ends with this exception.
      *
      * @param what the condition in words, as in {@code "all brokers are registered"}

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Quiet;
 import io.embeddedcluster.internal.moment.StepLog;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -29,9 +30,9 @@ record Rest(Moments moments, StepLog log) {
     /** Lets time pass on the clock of this JVM. If the clock does not jump, only the real time passes, and the result is false. */
     static boolean idle(Duration onClock, Duration inRealTime) {
         long beginNanos = System.nanoTime();
-        long beginMillis = Run.realMillis();
+        long beginRealNanos = SkippedTime.realNanos();
         Supplier<Boolean> isTooSlow = () -> {
-            Duration real = Duration.ofMillis(Run.realMillis() - beginMillis);
+            Duration real = Duration.ofNanos(SkippedTime.realNanos() - beginRealNanos);
             return real.compareTo(inRealTime) >= 0 && System.nanoTime() - beginNanos < real.toNanos() * LEAST_GAIN;
         };
         return !Polling.askEvery(

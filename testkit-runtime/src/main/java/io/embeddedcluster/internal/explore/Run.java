@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
 import java.io.Serializable;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -108,10 +107,5 @@ public abstract class Run implements Serializable {
     /** {@return the time since the test method began, with the time that a worker has skipped} */
     final Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - beginNanos);
-    }
-
-    /** {@return a time that no worker skips} */
-    static long realMillis() {
-        return ManagementFactory.getRuntimeMXBean().getUptime();
     }
 }

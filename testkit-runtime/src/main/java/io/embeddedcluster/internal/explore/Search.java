@@ -221,6 +221,8 @@ final class Search {
         awaitOpenRuns();
         if (way.width() == 1) {
             exploration.workers().ifPresent(Workers::discard);
+        } else if (exploration.spec().endsAtFirstFind()) {
+            exploration.workers().ifPresent(Workers::keep); // another exploration can use them meanwhile
         }
     }
 

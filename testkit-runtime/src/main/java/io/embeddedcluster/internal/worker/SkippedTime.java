@@ -1,12 +1,19 @@
 package io.embeddedcluster.internal.worker;
 
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The agent of this JVM. Its classes are on the boot class path of a worker. Without an agent, these methods do nothing. Threading: any thread. */
 public final class SkippedTime {
 
     private static final Optional<Class<?>> AGENT = agent();
+    private static final LongSupplier REAL_CLOCK =
+            call("realClock").map(LongSupplier.class::cast).orElse(System::nanoTime);
+    private static final LongSupplier SKIPPED_CLOCK =
+            call("skippedClock").map(LongSupplier.class::cast).orElse(() -> 0);
+    private static final Optional<Executor> REAL_TICKS = call("realTicks").map(Executor.class::cast);
 
     private SkippedTime() {}
 
@@ -21,6 +28,21 @@ public final class SkippedTime {
     /** {@return whether this JVM has the agent} */
     public static boolean hasAgent() {
         return AGENT.isPresent();
+    }
+
+    /** {@return {@link System#nanoTime} without the jumps} */
+    public static long realNanos() {
+        return REAL_CLOCK.getAsLong();
+    }
+
+    /** {@return the sum of all jumps so far} */
+    public static long skippedNanos() {
+        return SKIPPED_CLOCK.getAsLong();
+    }
+
+    /** {@return an executor that runs each task after at most 20 ms of real time; empty without an agent} A task must not wait or throw. */
+    public static Optional<Executor> realTicks() {
+        return REAL_TICKS;
     }
 
     /** Lets a thread execute a task as soon as its present or next park or sleep has ended. A later call replaces the task. */

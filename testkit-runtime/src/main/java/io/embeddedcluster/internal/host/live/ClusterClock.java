@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.journal.Stalls;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,8 @@ import java.util.concurrent.TimeUnit;
  * <p>The cluster's event loop updates the clock every {@value #ROUND_MILLIS} ms. Between two updates, cluster time advances by at most
  * {@value #MAX_STEP_MILLIS} ms. So if the JVM is frozen or the event loop gets no processor time, cluster time stops instead of jumping
  * ahead, and no session expires.
+ *
+ * <p>A jump of a worker's clock is no pause, and counts in full. The updates follow real time there, because each update would end a jump.
  *
  * <p>Threading: any thread. Cluster time ends when the clock is stopped, or with the event loop.
  */
@@ -27,8 +30,8 @@ final class ClusterClock implements Clock {
     private static final long MAX_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(MAX_STEP_MILLIS);
 
     private final EventLoop loop;
-    private volatile Reading lastUpdate = new Reading(System.nanoTime(), 0);
-    private final Stalls stalls = new Stalls(lastUpdate.systemNanos());
+    private final Stalls stalls = new Stalls(System.nanoTime());
+    private volatile Reading lastUpdate = new Reading(SkippedTime.realNanos(), -SkippedTime.skippedNanos());
     private volatile boolean isStopped;
 
     ClusterClock(EventLoop loop) {
@@ -38,7 +41,7 @@ final class ClusterClock implements Clock {
 
     @Override
     public long nanos() {
-        return lastUpdate.clusterNanosAt(System.nanoTime());
+        return lastUpdate.unskippedNanosAt(SkippedTime.realNanos()) + SkippedTime.skippedNanos();
     }
 
     @Override
@@ -56,14 +59,20 @@ final class ClusterClock implements Clock {
         if (isStopped) {
             return;
         }
-        long now = System.nanoTime();
-        Reading reading = new Reading(now, lastUpdate.clusterNanosAt(now));
-        if (now - lastUpdate.systemNanos() > MAX_STEP_NANOS) {
-            stalls.add(reading.clusterNanos(), now);
+        long now = SkippedTime.realNanos();
+        Reading reading = new Reading(now, lastUpdate.unskippedNanosAt(now));
+        if (now - lastUpdate.realNanos() > MAX_STEP_NANOS) {
+            long skippedNanos = SkippedTime.skippedNanos();
+            stalls.add(reading.unskippedNanos() + skippedNanos, now + skippedNanos);
         }
         lastUpdate = reading;
+        SkippedTime.realTicks()
+                .ifPresentOrElse(ticks -> ticks.execute(() -> updateAfter(0)), () -> updateAfter(untilUpdate(1)));
+    }
+
+    private void updateAfter(long delayNanos) {
         try {
-            loop.schedule(this::update, untilUpdate(1), TimeUnit.NANOSECONDS);
+            loop.schedule(this::update, delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException loopHasEnded) {
             // The cluster is closed.
         }
@@ -73,15 +82,16 @@ final class ClusterClock implements Clock {
         return stalls;
     }
 
-    /** Stops cluster time at the next update. */
+    /** Ends the updates, so real time adds no more cluster time. */
     void stop() {
         isStopped = true;
     }
 
-    private record Reading(long systemNanos, long clusterNanos) {
+    /** @param unskippedNanos cluster time minus all jumps of this JVM */
+    private record Reading(long realNanos, long unskippedNanos) {
 
-        long clusterNanosAt(long now) {
-            return clusterNanos + Math.min(Math.max(0, now - systemNanos), MAX_STEP_NANOS);
+        long unskippedNanosAt(long now) {
+            return unskippedNanos + Math.min(Math.max(0, now - realNanos), MAX_STEP_NANOS);
         }
     }
 }
