@@ -78,12 +78,13 @@ final class UserTests {
                 "--details=none",
                 "--fail-if-no-tests",
                 selector);
-        try (WorkFolder folder = WorkFolder.create()) {
+        try (WorkFolder folder = WorkFolder.create();
+                ProcessorTime processor = new ProcessorTime()) {
             Path target = Files.createDirectory(folder.path().resolve("target"));
             long begin = System.nanoTime();
             List<String> output = folder.run(command.directory(folder.path().toFile()), LIMIT);
             Duration time = Duration.ofNanos(System.nanoTime() - begin);
-            return new Run(time, output, ExplorationFile.readAll(target));
+            return new Run(time, processor.sum(), output, ExplorationFile.readAll(target));
         }
     }
 
@@ -103,7 +104,7 @@ final class UserTests {
         return String.join(File.pathSeparator, all);
     }
 
-    private record Run(Duration time, List<String> output, List<ExplorationFile> files) {
+    private record Run(Duration time, Duration processorTime, List<String> output, List<ExplorationFile> files) {
 
         List<Figure> exploration(String subject) {
             if (files.size() != 1) {
@@ -114,7 +115,8 @@ final class UserTests {
             return List.of(
                     new Figure("all cases of " + subject, Unit.SECONDS, millis / 1000),
                     new Figure("number of cases of " + subject, Unit.COUNT, caseCount),
-                    new Figure("time per case of " + subject, Unit.MILLIS, millis / caseCount));
+                    new Figure("time per case of " + subject, Unit.MILLIS, millis / caseCount),
+                    new Figure("processor time of " + subject, Unit.SECONDS, (double) processorTime.toMillis() / 1000));
         }
 
         Figure firstRecord() {
