@@ -1,10 +1,13 @@
 package io.embeddedcluster.corpus;
 
+import static org.assertj.core.api.Assumptions.assumeThat;
+
 import io.embeddedcluster.corpus.Ledger.Measure;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -28,6 +31,14 @@ final class Corpus {
                 .stream()
                 .sorted(Comparator.comparing(Class::getName))
                 .toList();
+    }
+
+    /** {@return the parameters of a {@link PlainRun} with the code of the last find} Without a find, it aborts the test. */
+    static Map<String, String> printedCode(Class<?> entry) {
+        String all = Ledger.text(entry, Measure.FIND).orElse("");
+        String find = all.substring(Math.max(0, all.lastIndexOf("To repeat it")));
+        assumeThat(find).contains("world.faults()");
+        return Map.of(PlainRun.CODE, find);
     }
 
     static void note(Class<?> entry, Measure measure, Outcome outcome, boolean isYes) throws IOException {

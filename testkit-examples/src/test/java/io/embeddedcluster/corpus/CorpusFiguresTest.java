@@ -1,6 +1,7 @@
 package io.embeddedcluster.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.embeddedcluster.corpus.Ledger.Measure;
 import java.io.IOException;
@@ -62,33 +63,49 @@ class CorpusFiguresTest {
                 + measured.stream().mapToInt(List::size).min().orElse(0);
     }
 
-    @Test
-    void mostBugsAreFoundAndRepeatedAndNoTwinIsBlamed() throws IOException {
+    /** {@return the table, which this method also prints} */
+    private static String publish(String name, String... rows) throws IOException {
         String table = "Measured on " + LocalDate.now(ZoneOffset.UTC) + ", with "
                 + Runtime.getRuntime().availableProcessors()
                 + " cores.\n\n| | Kafka, ZooKeeper and Redis | Tries of each | Other systems and share groups | Tries of each |\n|---|--:|--:|--:|--:|\n"
-                + row("a default `@ExploreTest` finds the bug", Measure.FIND, CorpusFiguresTest::isFound)
-                + row("it does so within " + QUICK_SECONDS + " s", Measure.FIND, CorpusFiguresTest::isQuick)
-                + row("a default `@ChaosTest` fails", Measure.CHAOS_FAILS, CorpusFiguresTest::isUsual)
-                + row("the corrected twin always passes", Measure.TWIN_PASSES, tries -> !tries.contains("no"))
-                + row("the printed code fails in 90 % of its runs", Measure.CODE_FAILS, CorpusFiguresTest::isUsual)
-                + row(
-                        "the printed code fails on real servers",
-                        Measure.CODE_FAILS_ON_REAL_SERVERS,
-                        CorpusFiguresTest::isUsual)
-                + row(
-                        "its twin does not fail there with the same code",
-                        Measure.TWIN_PASSES_ON_REAL_SERVERS,
-                        CorpusFiguresTest::isUsual);
+                + String.join("", rows);
         System.out.println(table);
         if (System.getProperty("corpus.rewrite") != null) {
-            Files.writeString(
-                    PAGE,
-                    Files.readString(PAGE)
-                            .replaceFirst(
-                                    "(?s)(?<=<!-- corpus -->\n).*(?=<!-- end of corpus -->)",
-                                    Matcher.quoteReplacement(table)));
+            String place = "(?s)(?<=<!-- " + name + " -->\n).*(?=<!-- end of " + name + " -->)";
+            Files.writeString(PAGE, Files.readString(PAGE).replaceFirst(place, Matcher.quoteReplacement(table)));
         }
+        return table;
+    }
+
+    @Test
+    void randomFaultsFindNoMoreThanAnExploration() throws IOException {
+        assumeThat(measured(Measure.CHAOS_FAILS, entries)).isNotEmpty();
+
+        String table = publish(
+                "corpus-compared",
+                row("a default `@ChaosTest` fails", Measure.CHAOS_FAILS, CorpusFiguresTest::isUsual),
+                row(
+                        "the printed code fails on real servers",
+                        Measure.CODE_FAILS_ON_REAL_SERVERS,
+                        CorpusFiguresTest::isUsual),
+                row(
+                        "its twin does not fail there with the same code",
+                        Measure.TWIN_PASSES_ON_REAL_SERVERS,
+                        CorpusFiguresTest::isUsual));
+
+        assertThat(count(Measure.FIND, CorpusFiguresTest::isFound))
+                .as(table)
+                .isGreaterThanOrEqualTo(count(Measure.CHAOS_FAILS, CorpusFiguresTest::isUsual));
+    }
+
+    @Test
+    void mostBugsAreFoundAndRepeatedAndNoTwinIsBlamed() throws IOException {
+        String table = publish(
+                "corpus",
+                row("a default `@ExploreTest` finds the bug", Measure.FIND, CorpusFiguresTest::isFound),
+                row("it does so within " + QUICK_SECONDS + " s", Measure.FIND, CorpusFiguresTest::isQuick),
+                row("the corrected twin always passes", Measure.TWIN_PASSES, tries -> !tries.contains("no")),
+                row("the printed code fails in 90 % of its runs", Measure.CODE_FAILS, CorpusFiguresTest::isUsual));
 
         assertThat(count(Measure.FIND, CorpusFiguresTest::isQuick) * 10)
                 .as(table)

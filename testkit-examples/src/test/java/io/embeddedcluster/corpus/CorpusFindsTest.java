@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Explores each wrong application with the defaults. It waits for most of its time, while it shows the finds, so the twins run beside it. */
+/** Explores each wrong application with the defaults. The entries take turns at the {@link Cores}. */
+@Execution(ExecutionMode.CONCURRENT)
 @Tag("soak")
 class CorpusFindsTest {
 

@@ -9,30 +9,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the code that {@link CorpusFindsTest} has got. It only measures, because single entries can miss. {@link CorpusFiguresTest} judges the sums. */
+/** Compares the finds of {@link CorpusFindsTest} with real servers and with random faults. It only measures, because single entries can miss. */
 @Tag("soak")
 class CorpusMeasuresTest {
 
     private static final Map<String, String> REAL_ENGINES =
             Map.of("embeddedcluster.engine", "kafka", "embeddedredis.engine", "redis");
 
-    @ParameterizedTest
-    @MethodSource(Corpus.ENTRIES)
-    void measurePrintedCode(Class<?> entry) throws IOException {
-        Map<String, String> code = Map.of(PlainRun.CODE, find(entry));
-
-        for (int count = 0; count < Corpus.TRIES; count++) {
-            Outcome outcome = Outcome.of(entry, Variant.WRONG, code);
-            Corpus.note(entry, Measure.CODE_FAILS, outcome, outcome.hasFailedUnderItsFaults());
-        }
-    }
-
     /** A Spring test reads only the settings of the JVM. The twin runs too, because a real timeout can outlast the wait of a test. */
     @ParameterizedTest
     @MethodSource(Corpus.ENTRIES)
     void measurePrintedCodeOnRealServers(Class<?> entry) throws IOException {
         assumeThat(entry.getPackageName()).doesNotMatch(".*(zookeeper|rabbitmq|jms|rocketmq|zeromq)");
-        Map<String, String> code = Map.of(PlainRun.CODE, find(entry));
+        Map<String, String> code = Corpus.printedCode(entry);
 
         REAL_ENGINES.forEach(System::setProperty);
         try {
@@ -57,12 +46,5 @@ class CorpusMeasuresTest {
         Outcome outcome = Outcome.of(entry, Variant.WRONG, Map.of(DefaultChaos.SWITCH, "true"));
 
         Corpus.note(entry, Measure.CHAOS_FAILS, outcome, outcome.hasFailedInChaos());
-    }
-
-    private static String find(Class<?> entry) {
-        String all = Ledger.text(entry, Measure.FIND).orElse("");
-        String find = all.substring(Math.max(0, all.lastIndexOf("To repeat it")));
-        assumeThat(find).contains("world.faults()");
-        return find;
     }
 }

@@ -130,7 +130,8 @@ public record Disguise(Library library, Thrown thrown, String threadName, Durati
                 });
     }
 
-    private static Runnable repeat(Duration pause, Runnable step) {
+    /** {@return a function that ends the rounds} */
+    static Runnable repeat(Duration pause, Runnable step) {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
         Runnable attempt = () -> {
             try {

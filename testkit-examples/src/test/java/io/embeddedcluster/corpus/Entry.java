@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** One mistake: an application with its corrected twin, and the test that a user would write who does not know the mistake. */
-@ExtendWith({Entry.Setup.class, PlainRun.class, DefaultChaos.class})
+@ExtendWith({Entry.Setup.class, PlainRun.class, DefaultChaos.class, PostgresQueries.class})
 public abstract class Entry {
 
     /** The configuration parameter that selects the {@link Variant}. */
@@ -35,11 +35,12 @@ public abstract class Entry {
         Thread.sleep(millis);
     }
 
-    /** Selects the variant and the disguise. */
+    /** Selects the variant and the disguise. In the JVM of the test, a run also ends the search. */
     static final class Setup implements BeforeEachCallback {
 
         @Override
         public void beforeEach(ExtensionContext context) {
+            Cores.release();
             ((Entry) context.getRequiredTestInstance()).isWrong = context.getConfigurationParameter(
                                     VARIANT, Variant::valueOf)
                             .orElse(Variant.CORRECT)

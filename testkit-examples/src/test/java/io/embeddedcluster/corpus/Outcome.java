@@ -19,14 +19,14 @@ record Outcome(EngineExecutionResults results) {
     static Outcome of(Class<?> entry, Variant variant, Map<String, String> parameters) {
         // An application and its twin would share their Spring context.
         synchronized (entry) {
-            return new Outcome(EngineTestKit.engine("junit-jupiter")
+            EngineTestKit.Builder junit = EngineTestKit.engine("junit-jupiter")
                     .configurationParameter(Entry.VARIANT, variant.name())
                     .configurationParameter(ExplorationSpec.FIRST_FIND, "true")
                     .configurationParameters(parameters)
                     .configurationParameters(
                             parameters.isEmpty() ? Map.of() : Map.of("embeddedcluster.explore.workers", "0"))
-                    .selectors(selectClass(ExplorationFiles.forget(entry)))
-                    .execute());
+                    .selectors(selectClass(ExplorationFiles.forget(entry)));
+            return new Outcome(Cores.use(junit::execute));
         }
     }
 
