@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
+import io.quarkus.test.junit.QuarkusTest;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -74,6 +75,11 @@ class ExploredClustersTest {
         requireFind(
                 Build.of(AnnotatedTestCase.class, Map.of("embeddedcluster.explore.except", OTHER_FAULTS)),
                 "DropIn.world()");
+    }
+
+    @Test
+    void quarkusTestIsExploredWhenItsApplicationHasEnded() {
+        requireFind(Build.withSwitch(QuarkusTestCase.class, OTHER_FAULTS), "World world = ");
     }
 
     private static void requireFind(Build build, String world) {
@@ -242,6 +248,9 @@ class ExploredClustersTest {
             }
         }
     }
+
+    @QuarkusTest
+    static class QuarkusTestCase extends BuilderTestCase {}
 
     static class StaticBuilderTestCase {
         static final RedisCluster REDIS = RedisCluster.builder().singleServer().start();

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.PlanException;
 import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.world.Closings;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestFactory;
@@ -44,6 +46,7 @@ final class ExploreSwitch {
     private static volatile boolean hasHadCandidate;
 
     private final ExtensionContext outermost;
+    private final boolean waitsForLastTest;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
 
     /**
@@ -59,8 +62,11 @@ final class ExploreSwitch {
             Optional<String> obstacle,
             boolean isDemanded) {}
 
+    private record Deferred(List<Runnable> explorations) {}
+
     private ExploreSwitch(ExtensionContext outermost) {
         this.outermost = outermost;
+        this.waitsForLastTest = QuarkusTests.have(outermost.getUniqueId());
     }
 
     /**
@@ -98,9 +104,26 @@ final class ExploreSwitch {
                     ExploreSwitch made = new ExploreSwitch(outermost);
                     // JUnit calls no callback after a class whose methods alone have the annotations.
                     store.put(StoredResource.class, new StoredResource(() -> made.exploreAfter(outermost)));
+                    if (made.waitsForLastTest) {
+                        afterLastTest(outermost).add(made::exploreAll);
+                    }
                     return made;
                 },
                 ExploreSwitch.class));
+    }
+
+    /** JUnit closes its oldest resource last. So all classes share one resource, which is older than the first application. */
+    private static List<Runnable> afterLastTest(ExtensionContext context) {
+        Store store = context.getRoot().getStore(NAMESPACE);
+        Deferred deferred = store.getOrComputeIfAbsent(
+                Deferred.class,
+                key -> {
+                    List<Runnable> explorations = new CopyOnWriteArrayList<>();
+                    store.put(StoredResource.class, new StoredResource(() -> Closings.runAll(explorations)));
+                    return new Deferred(explorations);
+                },
+                Deferred.class);
+        return Objects.requireNonNull(deferred).explorations();
     }
 
     /** Takes note of an ordinary test that has just ended. */
@@ -181,7 +204,7 @@ final class ExploreSwitch {
     }
 
     /**
-     * Explores the tests, if this class is the outermost class.
+     * Explores the tests, if this class is the outermost class. {@link QuarkusTests} follow after the last test instead.
      *
      * @throws AssertionError with the first find; the other finds are suppressed exceptions
      */
@@ -190,11 +213,17 @@ final class ExploreSwitch {
             return;
         }
         closeApplicationsAfter(ended);
-        List<Candidate> all = List.copyOf(candidates.values());
-        candidates.clear();
-        if (!all.isEmpty()) {
+        if (!candidates.isEmpty()) {
             emptyStaticFields();
         }
+        if (!waitsForLastTest) {
+            exploreAll();
+        }
+    }
+
+    private synchronized void exploreAll() {
+        List<Candidate> all = List.copyOf(candidates.values());
+        candidates.clear();
         List<AssertionError> finds = new ArrayList<>();
         List<String> withoutResult = new ArrayList<>();
         for (Candidate candidate : all) {

@@ -2,13 +2,17 @@ package io.embeddedcluster.internal.junit;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.LauncherSessionListener;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
@@ -24,12 +28,8 @@ final class SecondJunit implements TestExecutionListener {
     private static final String JUPITER = "junit-jupiter";
 
     /** JUnit reads {@code junit-platform.properties} for each new launcher, and warns if several jars have this file, as those of Kafka do. */
-    private static final Launcher LAUNCHER = LauncherFactory.create(LauncherConfig.builder()
-            .enableTestExecutionListenerAutoRegistration(false)
-            .enableLauncherSessionListenerAutoRegistration(false)
-            .enableLauncherDiscoveryListenerAutoRegistration(false)
-            .enablePostDiscoveryFilterAutoRegistration(false)
-            .build());
+    private static final Launcher LAUNCHER =
+            LauncherFactory.create(withoutListeners().build());
 
     private Optional<Throwable> firstFailure = Optional.empty();
 
@@ -46,7 +46,8 @@ final class SecondJunit implements TestExecutionListener {
         // In a suite, the id begins with the engine of the suite.
         String id = testId.substring(testId.lastIndexOf("[engine:" + JUPITER + "]"));
         SecondJunit listener = new SecondJunit();
-        LAUNCHER.execute(
+        Launcher launcher = QuarkusTests.have(id) ? launcherOfQuarkus() : LAUNCHER;
+        launcher.execute(
                 LauncherDiscoveryRequestBuilder.request()
                         .selectors(DiscoverySelectors.selectUniqueId(id))
                         .filters(EngineFilter.includeEngines(JUPITER))
@@ -57,6 +58,30 @@ final class SecondJunit implements TestExecutionListener {
                         .build(),
                 listener);
         return listener.firstFailure;
+    }
+
+    private static LauncherConfig.Builder withoutListeners() {
+        return LauncherConfig.builder()
+                .enableTestExecutionListenerAutoRegistration(false)
+                .enableLauncherSessionListenerAutoRegistration(false)
+                .enableLauncherDiscoveryListenerAutoRegistration(false)
+                .enablePostDiscoveryFilterAutoRegistration(false);
+    }
+
+    private static Launcher launcherOfQuarkus() {
+        LauncherConfig.Builder config = withoutListeners();
+        ofQuarkus(LauncherSessionListener.class).forEach(config::addLauncherSessionListeners);
+        ofQuarkus(LauncherDiscoveryListener.class).forEach(config::addLauncherDiscoveryListeners);
+        ofQuarkus(TestExecutionListener.class).forEach(config::addTestExecutionListeners);
+        // observed: at the end of a session, Quarkus 3.33 forgets the class loader of its closed application.
+        LauncherFactory.openSession(config.build()).close();
+        return LauncherFactory.create(config.build());
+    }
+
+    private static <T> Stream<T> ofQuarkus(Class<T> service) {
+        return ServiceLoader.load(service, SecondJunit.class.getClassLoader()).stream()
+                .filter(provider -> provider.type().getName().startsWith(QuarkusTests.PACKAGE))
+                .map(ServiceLoader.Provider::get);
     }
 
     @Override

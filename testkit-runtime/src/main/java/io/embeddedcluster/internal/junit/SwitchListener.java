@@ -29,7 +29,7 @@ public final class SwitchListener implements TestExecutionListener {
                     "The switch " + ConfigurationParameters.EXPLORE + " has explored nothing, because "
                             + (UndeclaredClusters.hasSeenTest()
                                     ? "it has seen no test method use a cluster of the testkit (expected: an annotation such as @EmbeddedCluster, a builder, or a container or @EmbeddedKafka that testkit-drop-in serves)."
-                                            + " It sees no request before the test method, and no cluster in another class loader, as with @QuarkusTest."
+                                            + " It sees no request before the test method, and no cluster in another class loader. For a @QuarkusTest, name the modules of the testkit in quarkus.class-loading.parent-first-artifacts."
                                     : "it has seen no test (expected: tests of JUnit Jupiter, in a build that does not set junit.jupiter.extensions.autodetection.enabled to false)."));
         }
     }

@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 public final class TestStack {
 
     private static final List<String> OF_THE_JDK = List.of("java.", "jdk.", "sun.", "com.sun.");
-    private static final String OF_JUNIT = "org.junit.platform.";
+
+    /** Quarkus calls the test method itself. */
+    private static final List<String> OF_JUNIT = List.of("org.junit.platform.", "io.quarkus.test.junit.");
 
     private final Thread test = Thread.currentThread();
 
@@ -26,9 +28,8 @@ public final class TestStack {
 
     /** {@return the frames above JUnit's call of the test method, the oldest first, without the frames of the JDK} */
     private static List<StackTraceElement> ownFrames(StackTraceElement[] stack) {
-        List<StackTraceElement> above = Stream.of(stack)
-                .takeWhile(frame -> !frame.getClassName().startsWith(OF_JUNIT))
-                .toList();
+        List<StackTraceElement> above =
+                Stream.of(stack).takeWhile(frame -> !isIn(OF_JUNIT, frame)).toList();
         return above.size() == stack.length ? List.of() : oldestFirst(above);
     }
 
@@ -88,7 +89,7 @@ public final class TestStack {
      */
     boolean reaches(Predicate<StackTraceElement> method, Predicate<String> isOfApplication) {
         List<StackTraceElement> callers = Stream.of(test.getStackTrace())
-                .takeWhile(frame -> !frame.getClassName().startsWith(OF_JUNIT))
+                .takeWhile(frame -> !isIn(OF_JUNIT, frame))
                 .dropWhile(method.negate())
                 .toList();
         return !callers.isEmpty()

@@ -1,0 +1,34 @@
+package io.embeddedcluster.internal.junit;
+
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * Recognizes a {@code @QuarkusTest}. Quarkus loads such a class together with its application, keeps the application for all later classes, and cannot
+ * start it twice. So the runs must wait for the last test, and Quarkus must load the class again for each run. This class does not link to Quarkus.
+ */
+final class QuarkusTests {
+    static final String PACKAGE = "io.quarkus.";
+
+    private static final String ANNOTATION = PACKAGE + "test.junit.QuarkusTest";
+    private static final Pattern OUTERMOST_CLASS = Pattern.compile("\\[class:([^]]+)]");
+
+    private QuarkusTests() {}
+
+    /** @param testId as JUnit names a test or its class */
+    static boolean have(String testId) {
+        Matcher name = OUTERMOST_CLASS.matcher(testId);
+        return name.find()
+                && ReflectionSupport.tryToLoadClass(name.group(1)).toOptional().stream()
+                        .flatMap(test -> Stream.<Class<?>>iterate(test, Objects::nonNull, Class::getSuperclass))
+                        .flatMap(type -> Stream.of(type.getAnnotations()))
+                        .flatMap(direct -> Stream.concat(
+                                Stream.of(direct),
+                                Stream.of(direct.annotationType().getAnnotations())))
+                        .anyMatch(annotation ->
+                                annotation.annotationType().getName().equals(ANNOTATION));
+    }
+}
