@@ -6,17 +6,19 @@ import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The numbers by which an exploration compares its runs. */
+/** The numbers and facts by which an exploration compares its runs. */
 class MessageCountsTest extends CheckTestBase {
 
     @ParameterizedTest
     @EnumSource(names = {"ARTEMIS_CORE", "CLASSIC_OPENWIRE"})
-    void countsQueuesAndTopicsButNoTemporaryQueue(Setup setup) throws JMSException {
+    void countsQueuesAndTopicsButNoTemporaryQueueAndNamesALostSubscription(Setup setup) throws JMSException {
         start(setup);
+        jms.history().start();
         SystemAdapter adapter = ClusterParts.of(jms).adapter();
         Session shop = session("shop");
         shop.createDurableSubscriber(shop.createTopic("news"), "first");
@@ -36,5 +38,16 @@ class MessageCountsTest extends CheckTestBase {
                 .containsEntry("topic news", new MessageCounts(1, 1))
                 .allSatisfy((name, counts) ->
                         assertThat(name).isIn("queue orders", "topic news", "queue DLQ", "queue ExpiryQueue"));
+
+        MessageConsumer first = shop.createConsumer(shop.createTopic("gossip"));
+        shop.createProducer(shop.createTopic("gossip")).send(shop.createTextMessage("a rumour"));
+        first.close();
+        assertThat(adapter.factsOfUndoneWork()).isEmpty();
+        shop.createConsumer(shop.createTopic("gossip"));
+        shop.createConsumer(shop.createTopic("news"));
+        assertThat(adapter.factsOfUndoneWork())
+                .singleElement()
+                .asString()
+                .startsWith("a client subscribed to gossip anew");
     }
 }

@@ -272,7 +272,7 @@ class RabbitFaultsTest {
                         () -> !rabbit.messages("local").isEmpty());
 
         assertThatThrownBy(() -> shipped.check().atLeastOnce("parcels"))
-                .hasMessageContaining("because a consumer has rejected it; an equal message then came into local");
+                .hasMessageContaining("because a consumer has rejected it; an equal message also came into local");
         assertThat(ClusterParts.of(rabbit).adapter().factsOfUndoneWork())
                 .containsExactly(
                         "consumers have rejected messages of queue parcels with requeue=false once",

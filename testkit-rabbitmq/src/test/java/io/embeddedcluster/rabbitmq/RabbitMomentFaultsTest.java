@@ -14,6 +14,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.MessageProperties;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.rabbitmq.junit.RabbitScope;
@@ -53,6 +54,27 @@ class RabbitMomentFaultsTest {
         assertThat(channel.waitForConfirms(Clients.LIMIT_MILLIS)).isTrue();
         assertThat(returned).containsExactly("a coat");
         assertThat(rabbit.messages("orders")).containsExactly("a hat");
+    }
+
+    @Test
+    void refusedMessageIsAFactUntilAClientPublishesItAgain(World world, RabbitCluster rabbit, Channel channel)
+            throws Exception {
+        world.history().start();
+        world.faults().at("PUBLISH of queue orders").inject("nack");
+        world.faults().at("PUBLISH of queue jobs").inject("nack");
+
+        channel.basicPublish("", "orders", null, "a coat".getBytes(UTF_8));
+        assertThat(confirmed(channel, "jobs", "a hat")).isFalse();
+
+        assertThat(ClusterParts.of(rabbit).adapter().factsOfUndoneWork())
+                .singleElement()
+                .asString()
+                .contains("refused message \"a coat\" on a channel without confirms");
+        assertThat(confirmed(channel, "orders", "a coat")).isTrue();
+        assertThat(ClusterParts.of(rabbit).adapter().factsOfUndoneWork())
+                .singleElement()
+                .asString()
+                .contains("refused message \"a hat\" with a nack");
     }
 
     @Test

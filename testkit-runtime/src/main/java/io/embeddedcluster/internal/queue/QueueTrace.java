@@ -117,7 +117,7 @@ final class QueueTrace {
                 .filter(other ->
                         other.fields().entrySet().containsAll(send.fields().entrySet()))
                 .reduce((earlier, later) -> later)
-                .map(other -> "; an equal message then came into " + other.queue())
+                .map(other -> "; an equal message also came into " + other.queue())
                 .orElse("");
     }
 

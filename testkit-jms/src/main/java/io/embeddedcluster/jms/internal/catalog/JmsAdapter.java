@@ -191,8 +191,31 @@ final class JmsAdapter extends SystemAdapter {
                         && queue.getValue().messageCount() > 0
                         && queue.getValue().consumerCount() == 0)
                 .map(queue -> MessageLedger.label(queue.getKey()) + " has messages, but no consumer");
-        return Stream.concat(losses().limit(1).map(Finding::story), ofQueues)
+        return Stream.of(losses().limit(1).map(Finding::story), renewedSubscriptions(), ofQueues)
+                .flatMap(facts -> facts)
                 .limit(MOST_FACTS)
                 .toList();
+    }
+
+    /** JMS demands that a subscription that is not durable loses its messages, so the history has no finding for them. */
+    private Stream<String> renewedSubscriptions() {
+        return engine.queuesNow().stream()
+                .flatMap(all -> consumed()
+                        .filter(destination -> all.entrySet().stream()
+                                .noneMatch(queue -> queue.getKey().destination().equals(destination)
+                                        && (queue.getKey().subscription().isEmpty()
+                                                || queue.getValue().isDurable()))))
+                .filter(this::hasSendBetweenSubscriptions)
+                .map(destination -> "a client subscribed to " + destination
+                        + " anew, and no durable subscription has kept the earlier messages for it");
+    }
+
+    private boolean hasSendBetweenSubscriptions(String destination) {
+        return engine.history().operations().stream()
+                .filter(operation -> operation.subject().equals(destination))
+                .map(Operation::function)
+                .dropWhile(function -> !function.equals("subscribe"))
+                .dropWhile(function -> !function.equals("send"))
+                .anyMatch("subscribe"::equals);
     }
 }

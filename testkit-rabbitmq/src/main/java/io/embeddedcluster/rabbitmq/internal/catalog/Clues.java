@@ -8,12 +8,15 @@ import io.embeddedcluster.rabbitmq.internal.engine.QueueReader;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.queue.QueueState;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +24,8 @@ import java.util.stream.Stream;
 record Clues(RabbitEngine engine) {
 
     private static final int MOST_FACTS = 3;
+    private static final Pattern BODY_AND_RESULT = Pattern.compile(
+            " body=(.*?)(?: (nack|refused-without-confirms)| queues=\\d+| rolled-back)?$", Pattern.DOTALL);
 
     /** {@return false also if the queue has no leader} */
     private boolean isTrueOf(QueueDefinition queue, Predicate<QueueState> condition) {
@@ -46,6 +51,7 @@ record Clues(RabbitEngine engine) {
         List<Operation> operations = hasHistory() ? engine.history().operations() : List.of();
         return Stream.of(
                         findings("lost-message|unroutable-message").limit(1).map(Finding::story),
+                        refusals(operations).limit(1),
                         rejections(operations),
                         unacknowledged(),
                         abandonedQueues(operations))
@@ -56,6 +62,29 @@ record Clues(RabbitEngine engine) {
 
     private static Stream<Operation> of(String functions, List<Operation> operations) {
         return operations.stream().filter(operation -> operation.function().matches(functions));
+    }
+
+    /** {@return the refused messages whose bodies no client has published afterwards} */
+    private static Stream<String> refusals(List<Operation> operations) {
+        Map<String, String> byBody = new LinkedHashMap<>();
+        of("publish", operations)
+                .forEach(publish -> BODY_AND_RESULT
+                        .matcher(publish.detail())
+                        .results()
+                        .forEach(parts -> {
+                            if (parts.group(2) == null) {
+                                byBody.remove(parts.group(1));
+                            } else {
+                                byBody.put(parts.group(1), refusal(publish, parts.group(1), parts.group(2)));
+                            }
+                        }));
+        return byBody.values().stream();
+    }
+
+    private static String refusal(Operation publish, String body, String result) {
+        return publish.node() + " refused message " + RecordText.quoted(body)
+                + (result.equals("nack") ? " with a nack" : " on a channel without confirms")
+                + ", and no client has published it again";
     }
 
     private static Stream<String> rejections(List<Operation> operations) {

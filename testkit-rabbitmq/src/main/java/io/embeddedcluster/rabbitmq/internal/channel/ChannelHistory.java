@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 
 /** Records the operations of one channel, if the cluster has a history. */
 final class ChannelHistory {
@@ -61,6 +62,10 @@ final class ChannelHistory {
 
     /** The answer to a request has left the node. */
     void end(Request request, Outcome outcome, String result) {
+        end(request, outcome, result, begun -> recording.tick());
+    }
+
+    private void end(Request request, Outcome outcome, String result, ToLongFunction<Operation> endMicros) {
         Operation begun = open.remove(request);
         if (begun != null) {
             recording.end(
@@ -73,8 +78,13 @@ final class ChannelHistory {
                             begun.detail() + (result.isEmpty() ? "" : " " + result),
                             outcome,
                             begun.beginMicros(),
-                            recording.tick())));
+                            endMicros.applyAsLong(begun))));
         }
+    }
+
+    /** The node has refused a message, and the channel has no confirms that could report this. */
+    void refusedSilently(Request request) {
+        end(request, Outcome.INFO, "refused-without-confirms", Operation::beginMicros);
     }
 
     /** The request has no answer, so the client cannot know its outcome. */

@@ -90,7 +90,11 @@ final class Publishing {
         } else {
             send(publication, () -> {
                 node.watcher().answered(publication.message.id(), publication.queues, MessageWatcher.Receipt.UNASKED);
-                channel.history.giveUp(request);
+                if (publication.isRefused) {
+                    channel.history.refusedSilently(request);
+                } else {
+                    channel.history.giveUp(request);
+                }
                 channel.owner.answer(request, () -> {});
                 channel.owner.finished(request);
             });
