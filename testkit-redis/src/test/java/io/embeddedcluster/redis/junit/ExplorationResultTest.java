@@ -52,6 +52,21 @@ class ExplorationResultTest {
     }
 
     @Test
+    void retryOfAnIdempotentWriteIsNoNote() {
+        assertThat(summary(run(IdempotentTestCase.class, Explorations.WITHOUT_WORKERS)))
+                .contains(" 1 passed, ", " 0 notes.");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class IdempotentTestCase {
+
+        @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            retrying(redis, client -> client.sadd("cart", "coat"));
+        }
+    }
+
+    @Test
     void explorationWithoutAJudgedCaseFails() {
         assertThat(failures(run(DirectTestCase.class)))
                 .singleElement()

@@ -109,7 +109,9 @@ class ExploreTestTest {
     @Test
     void causeNamesTheWriteThatAKillHasLeftBehind() {
         assertThat(summary(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", ONLY_WARN)))
-                .contains("SET of key mark with an empty answer came once instead of never");
+                .contains(
+                        "SET of key mark with an empty answer came once instead of never",
+                        "Steps of worker before the fault: SET of key mark.");
     }
 
     @EmbeddedRedis(cluster = false)

@@ -139,6 +139,11 @@ public class SystemAdapter {
         return role(api) != RequestRole.CONFIRMS && role(api) != RequestRole.READS;
     }
 
+    /** {@return whether a repetition of a request certainly leaves the same data} Threading: any thread. */
+    public boolean isIdempotent(EdgeRequest request) {
+        return false;
+    }
+
     /** {@return how long the usual clients wait before they connect again} Threading: any thread. */
     public Duration reconnectPause() {
         return Duration.ZERO;

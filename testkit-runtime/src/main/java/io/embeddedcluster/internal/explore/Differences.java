@@ -2,10 +2,10 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Occurrence;
-import io.embeddedcluster.internal.moment.StepLog;
+import io.embeddedcluster.internal.moment.StepLog.Form;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -22,6 +22,11 @@ record Differences(Baselines baselines, Work work, Traces traces) {
 
     /** {@return the writes, effects and messages that have come more or less often, when the application has come to rest} */
     static List<String> ofWrites(Baselines baselines, Work atRest) {
+        return notes(baselines, atRest, List.of());
+    }
+
+    /** As {@link #ofWrites}, but without the harmless retries of the requests that these faults have hit. */
+    static List<String> notes(Baselines baselines, Work atRest, List<Hit> hits) {
         Map<String, Long> writes = atRest.writes();
         Map<String, Long> first = baselines.first().atRest().writes();
         Map<String, Long> second = baselines.second().atRest().writes();
@@ -31,23 +36,42 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .distinct()
                 .filter(name -> !baselines.isBackground(name)
                         && Objects.equals(first.get(name), second.get(name))
-                        && !Objects.equals(first.get(name), writes.get(name)))
+                        && !Objects.equals(first.get(name), writes.get(name))
+                        && !isHarmlessRetry(name, writes.getOrDefault(name, 0L) - first.getOrDefault(name, 0L), hits))
                 .map(name -> atRest.messages().containsKey(name)
                                 || baselines.first().atRest().messages().containsKey(name)
                         ? ofMessages(name, writes.getOrDefault(name, 0L), first.getOrDefault(name, 0L))
-                        : ofSteps(atRest, name, first.getOrDefault(name, 0L)))
+                        : ofSteps(
+                                atRest,
+                                (writes.containsKey(name)
+                                                ? atRest
+                                                : baselines.first().atRest())
+                                        .stepsOf(name),
+                                first.getOrDefault(name, 0L)))
                 .toList();
     }
 
+    /** A client must repeat a request that a fault has hit. If the repetition changes nothing, a note would only repeat the fault. */
+    private static boolean isHarmlessRetry(String kind, long surplus, List<Hit> hits) {
+        return surplus > 0
+                && surplus
+                        <= hits.stream()
+                                .filter(hit -> hit.steps().contains(kind) && hit.isIdempotent())
+                                .count();
+    }
+
     /** A request counts if a server has handled it, whatever its answer was, and whether or not the client has got the answer. */
-    private static String ofSteps(Work work, String kind, long usual) {
+    private static String ofSteps(Work work, Work.Steps example, long usual) {
+        String kind = example.kind();
         long count = work.count(kind);
-        String others = work.count(kind + StepLog.IN_VAIN) == 0 ? "" : ", apart from requests with an empty answer";
-        boolean isRequest = !kind.startsWith(FaultType.EFFECT + " ") && !kind.startsWith(EdgeRequest.MESSAGE);
+        boolean isRequest = example.form() == Form.REQUEST;
+        String others = isRequest && work.count(Form.EMPTY_ANSWER.kindOf(example.moment())) > 0
+                ? ", apart from requests with an empty answer"
+                : "";
         if (count == 0) {
             return kind + (isRequest ? " was never handled" : " never came") + others;
         }
-        String verb = kind.endsWith(StepLog.IN_VAIN) || !isRequest ? " came " : " was handled ";
+        String verb = isRequest ? " was handled " : " came ";
         return kind + verb + numbers(count, usual) + others;
     }
 
@@ -57,10 +81,11 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     }
 
     /** The empty answers to a read are a kind of their own. */
-    private String ofOwnSteps(String kind, RequestRole role, long usual) {
-        if (kind.endsWith(StepLog.IN_VAIN) || (role != RequestRole.READS && role != RequestRole.RECEIVES)) {
-            return ofSteps(work, kind, usual);
+    private String ofOwnSteps(Work.Steps example, long usual) {
+        if (example.form() == Form.EMPTY_ANSWER || !example.isRead()) {
+            return ofSteps(work, example, usual);
         }
+        String kind = example.kind();
         return kind + (work.count(kind) == 0 ? " never got data" : " got data " + numbers(work.count(kind), usual));
     }
 
@@ -147,8 +172,8 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         Map<String, Long> writes = work.writesAndDeliveries();
         return writes.keySet().stream()
                 .filter(name -> baselines.knowsBackground()
-                        || name.startsWith(FaultType.EFFECT + " ")
-                        || name.startsWith(EdgeRequest.MESSAGE + " ")
+                        || work.has(name, Form.EFFECT)
+                        || work.has(name, Form.MESSAGE)
                         || withheld.stream().anyMatch(kind -> kind.equals(name) || kind.endsWith(" of " + name)))
                 .anyMatch(name -> isSurplus(name, writes.getOrDefault(name, 0L)));
     }
@@ -185,7 +210,7 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                         .filter(name -> !usual.contains(name) && !baselines.isBackground(name))
                         .map(name -> work.messages().containsKey(name)
                                 ? ofMessages(name, work.messagesOf(name).storedCount(), 0)
-                                : ofSteps(work, name, 0))
+                                : ofSteps(work, work.stepsOf(name), 0))
                         .toList();
     }
 
@@ -202,14 +227,13 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .filter(kind -> baselines.most(run -> run.atRest().count(kind)) == 0
                         && !baselines.isBackground(kind)
                         && haveSameNames(kind))
-                .map(kind -> ofOwnSteps(
-                        kind, Objects.requireNonNull(work.steps().get(kind)).role(), 0))
+                .map(kind -> ofOwnSteps(work.stepsOf(kind), 0))
                 .toList();
     }
 
     private boolean isPollInVain(String kind) {
-        RequestRole role = Objects.requireNonNull(work.steps().get(kind)).role();
-        return kind.endsWith(StepLog.IN_VAIN)
+        RequestRole role = work.stepsOf(kind).role();
+        return work.has(kind, Form.EMPTY_ANSWER)
                 && (role == RequestRole.RECEIVES || (role == RequestRole.READS && work.count(kind) > 1));
     }
 
@@ -218,7 +242,8 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         return baselines
                         .both()
                         .map(run -> run.atRest().steps().keySet().stream()
-                                .filter(name -> name.startsWith(api) && !name.endsWith(StepLog.IN_VAIN))
+                                .filter(name ->
+                                        name.startsWith(api) && !run.atRest().has(name, Form.EMPTY_ANSWER))
                                 .collect(Collectors.toSet()))
                         .distinct()
                         .count()
@@ -240,15 +265,14 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                         work.messagesOf(name).storedCount(),
                         usual.messagesOf(name).storedCount()));
         Stream<String> ofSteps = usual.steps().entrySet().stream()
-                .filter(kind -> !kind.getKey().endsWith(StepLog.IN_VAIN)
+                .filter(kind -> kind.getValue().form() != Form.EMPTY_ANSWER
                         && (kind.getValue().isExact() || kind.getValue().role() != RequestRole.SENDS))
                 .filter(kind -> isBehind(
                                 kind.getKey(),
                                 kind.getValue().isExact() && kind.getValue().isWork())
                         || isSurplus(kind.getKey(), work.count(kind.getKey())))
                 .sorted(Comparator.comparing(kind -> !first.contains(kind.getKey())))
-                .map(kind -> ofOwnSteps(
-                        kind.getKey(), kind.getValue().role(), kind.getValue().count()));
+                .map(kind -> ofOwnSteps(kind.getValue(), kind.getValue().count()));
         return Stream.concat(ofMessages, ofSteps).toList();
     }
 

@@ -64,7 +64,7 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
         long progressNanos = nanos - sinceProgress().toNanos();
         List<String> finalReads = baselines.second().atEnd().finalReads();
         return log.kinds().stream()
-                .filter(kind -> finalReads.contains(kind.name().replace(StepLog.IN_VAIN, "")))
+                .filter(kind -> finalReads.contains(kind.moment()))
                 .map(kind -> kind.firstNanos().get(0))
                 .filter(first -> first - nanos <= 0)
                 .map(first -> Duration.ofNanos(first - progressNanos))
@@ -123,7 +123,7 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
         long lastFaultNanos =
                 hits().mapToLong(Hit::nanos).reduce((earlier, later) -> later).orElseThrow();
         return log.kinds().stream()
-                .filter(kind -> hit.steps().contains(kind.name().replace(StepLog.IN_VAIN, "")))
+                .filter(kind -> hit.steps().contains(kind.moment()))
                 .anyMatch(kind -> kind.countUntil(nanos) > kind.countUntil(lastFaultNanos));
     }
 

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.judge.Observation.Faults;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Senders;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.worker.SkippedTime;
@@ -276,12 +277,17 @@ final class FaultRun extends Run {
             return armed.stream().anyMatch(ArmedFault::wasCutShort) ? Faults.STILL_LASTED : Faults.WERE_UNDONE;
         }
 
+        private List<Hit> hits() {
+            return fired().stream().flatMap(fault -> fault.hit().stream()).toList();
+        }
+
         private List<String> notesOfPassedTest() {
             return fired().isEmpty()
                     ? List.of()
                     : Stream.concat(
                                     deadThreads().stream().limit(1),
-                                    Differences.ofWrites(baselines, Work.of(world, log, System.nanoTime())).stream())
+                                    Differences.notes(baselines, Work.of(world, log, System.nanoTime()), hits())
+                                            .stream())
                             .toList();
         }
 

@@ -4,6 +4,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.Comparator;
@@ -38,7 +39,10 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                 : "";
         String lines = parts[0].replaceFirst("\\.$", "") + ". " + times + "Found in " + when + place() + ".\nFault: "
                 + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
-                + cause(Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", ""))) + ".";
+                + cause(Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", "")))
+                + (parts.length > 1
+                        ? ""
+                        : stepsAroundFault().map(story -> ". " + story).orElse("")) + ".";
         AssertionError report = new AssertionError(
                 failed.times().log().withClientNames(lines) + "\n\n"
                         + failed.trial().repetition(planned.aims(), needsCheck()),
@@ -55,6 +59,22 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                 .findFirst()
                 .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
+    }
+
+    /** {@return the steps of the application that the first fault has hit, if work is undone} */
+    private Optional<String> stepsAroundFault() {
+        return failed.times()
+                .hits()
+                .findFirst()
+                .filter(hit -> failed.hasWaited())
+                .flatMap(hit -> {
+                    Optional<String> application = hit.occurrence().application();
+                    List<StepLog.Step> steps = failed.times().log().steps().stream()
+                            .filter(step -> step.nanos() - failed.times().nanos() <= 0
+                                    && (application.isEmpty() || application.equals(step.application())))
+                            .toList();
+                    return StepsAroundFault.story(application.orElse("the clients"), steps, hit.nanos());
+                });
     }
 
     /** A check follows one message, and knows its reason. Without a check, the testkit can only list differences. */
@@ -78,7 +98,7 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
     private Stream<String> differences(boolean hasReason) {
         Differences all = failed.differences();
         return Stream.of(
-                        deaths.stream().limit(1),
+                        deaths.stream().limit(1).map(Find::firstSentence),
                         hasReason ? Stream.<String>empty() : findings(),
                         firstRefusal().stream(),
                         failed.hasWaited() ? all.newFacts().stream() : Stream.<String>empty(),
@@ -160,6 +180,14 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                         ? words(told)
                         : words(told).lines().findFirst().orElse(""))
                 .replaceAll("\\s+", " ");
+        return shortened(line);
+    }
+
+    private static String firstSentence(String text) {
+        return shortened(text.split("\\.\\s|\\.$|\\R", 2)[0]);
+    }
+
+    private static String shortened(String line) {
         return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "…" : line;
     }
 

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.StepLog;
+import io.embeddedcluster.internal.moment.StepLog.Form;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,10 +29,19 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
     /**
      * The steps of one kind.
      *
-     * @param isWork as in {@link StepLog.Kind}
+     * @param isWork as in {@link StepLog.Kind}, like the moment
      * @param isExact false if the number depends on how a client batches its messages
      */
-    record Steps(int count, RequestRole role, boolean isWork, boolean isExact) implements Serializable {
+    record Steps(String moment, Form form, int count, RequestRole role, boolean isWork, boolean isExact)
+            implements Serializable {
+        String kind() {
+            return form.kindOf(moment);
+        }
+
+        boolean isRead() {
+            return role == RequestRole.READS || role == RequestRole.RECEIVES;
+        }
+
         boolean isWrite() {
             return isWork && isExact && (role == RequestRole.WRITES || role == RequestRole.SENDS);
         }
@@ -56,14 +67,28 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
                     || (kind.role() == RequestRole.SENDS && counting.contains(kind.member()));
             int count = kind.countUntil(untilNanos);
             if (count > 0) {
-                steps.put(kind.name(), new Steps(count, kind.role(), kind.isWork(), !isBatched));
+                steps.put(
+                        kind.name(),
+                        new Steps(kind.moment(), kind.form(), count, kind.role(), kind.isWork(), !isBatched));
             }
         }
         return new Work(steps, messages);
     }
 
+    /** The run must have this kind. */
+    Steps stepsOf(String kind) {
+        return Objects.requireNonNull(steps.get(kind));
+    }
+
     int count(String kind) {
         return Optional.ofNullable(steps.get(kind)).map(Steps::count).orElse(0);
+    }
+
+    /** {@return whether the run has steps of a kind, and they have this form} */
+    boolean has(String kind, Form form) {
+        return Optional.ofNullable(steps.get(kind))
+                .filter(some -> some.form() == form)
+                .isPresent();
     }
 
     MessageCounts messagesOf(String name) {
@@ -101,8 +126,8 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
     List<String> finalReads() {
         List<String> reads = new ArrayList<>();
         steps.forEach((name, some) -> {
-            if (some.role() == RequestRole.READS || some.role() == RequestRole.RECEIVES) {
-                reads.add(name.replace(StepLog.IN_VAIN, ""));
+            if (some.isRead()) {
+                reads.add(some.moment());
             } else if (some.isWork()) {
                 reads.clear();
             }

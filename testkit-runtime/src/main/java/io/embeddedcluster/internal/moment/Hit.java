@@ -58,6 +58,11 @@ public record Hit(
                 faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT));
     }
 
+    /** {@return whether a repetition of the request leaves the same data} */
+    public boolean isIdempotent() {
+        return occurrence.member().adapter().isIdempotent(occurrence.request());
+    }
+
     private boolean isCall() {
         return !occurrence.isEffect()
                 && Set.of(RequestRole.SENDS, RequestRole.WRITES, RequestRole.READS)

@@ -106,7 +106,8 @@ public record Occurrence(
 
     /** Each run can give the work to another instance, so the name has only the application. */
     private String actor(UnaryOperator<String> form) {
-        return instance.map(known -> " by " + known.application().name())
+        return application()
+                .map(name -> " by " + name)
                 .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + form.apply(request.clientId()));
     }
 
@@ -125,6 +126,11 @@ public record Occurrence(
                 .map(subject -> withSubject(subject, MomentNames::readable))
                 .findFirst()
                 .orElse(request.api());
+    }
+
+    /** {@return the name of the application, if an instance has made this step} */
+    public Optional<String> application() {
+        return instance.map(known -> known.application().name());
     }
 
     /** {@return the name of the instance, or else the id of the client} */

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.time.Duration;
@@ -20,27 +21,57 @@ import java.util.regex.Pattern;
  * <p>Threading: any thread.
  */
 public final class StepLog implements Moments.Listener, AutoCloseable {
-    /** The end of the name of a request that a server has answered with nothing. */
-    public static final String IN_VAIN = " with an empty answer";
-
     private static final int MOST_KINDS = 2_000;
     private static final int MOST_TIMES = 1_000;
     private static final int MOST_CLIENTS = 10_000;
+    private static final int MOST_STEPS = 10_000;
+
+    /** The form of a step. */
+    public enum Form {
+        /** A server has handled a request. */
+        REQUEST,
+        /** A server has answered a request with nothing. */
+        EMPTY_ANSWER,
+        /** A server has sent a message without a request. */
+        MESSAGE,
+        /** The application has reported an effect. */
+        EFFECT;
+
+        static Form of(Occurrence occurrence) {
+            return switch (occurrence.request().api()) {
+                case FaultType.EFFECT -> EFFECT;
+                case EdgeRequest.MESSAGE -> MESSAGE;
+                default -> REQUEST;
+            };
+        }
+
+        /** {@return the name of the kind of the steps that have this form at a moment} */
+        public String kindOf(String moment) {
+            return this == EMPTY_ANSWER ? moment + " with an empty answer" : moment;
+        }
+    }
 
     /**
      * The steps of one kind.
      *
+     * @param moment the name of the request, message or effect, without its client
      * @param isWork whether such a step shows that the application works, unlike a read or a commit
      * @param firstNanos the times of the first steps, as {@link System#nanoTime} has them
      */
     public record Kind(
-            String name,
+            String moment,
+            Form form,
             ClusterParts member,
             RequestRole role,
             boolean isWork,
             int count,
             List<Long> firstNanos,
             long lastNanos) {
+        /** {@return the name that tells this kind from all other kinds} */
+        public String name() {
+            return form.kindOf(moment);
+        }
+
         /** {@return how many steps have come until a time} */
         public int countUntil(long nanos) {
             int known =
@@ -55,21 +86,33 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
         /** {@return whether the steps are effects} */
         public boolean isEffect() {
-            return name.startsWith(FaultType.EFFECT + " ");
+            return form == Form.EFFECT;
         }
     }
 
     /** An effect of an instance, at a time of {@link System#nanoTime}. */
     public record Effect(String instance, long nanos) {}
 
+    /**
+     * One step that is no read and has no empty answer.
+     *
+     * @param words with its own subject, which the name of its kind can lack
+     * @param application empty if the client belongs to no instance
+     */
+    public record Step(String kind, String words, RequestRole role, Optional<String> application, long nanos) {}
+
     private static final class Tally {
+        private final String moment;
+        private final Form form;
         private final Occurrence first;
         private final boolean isWork;
         private final List<Long> firstNanos = new ArrayList<>();
         private int count;
         private long lastNanos;
 
-        Tally(Occurrence first, boolean isWork) {
+        Tally(String moment, Form form, Occurrence first, boolean isWork) {
+            this.moment = moment;
+            this.form = form;
             this.first = first;
             this.isWork = isWork;
         }
@@ -81,6 +124,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     private final Map<String, Optional<String>> clients = new LinkedHashMap<>();
 
     private final List<Effect> effects = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
     private long workNanos = System.nanoTime();
     private Runnable removal = () -> {};
 
@@ -96,14 +140,14 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
         noteClient(occurrence);
-        if ((occurrence.side() == FaultType.Side.AFTER && !occurrence.request().isUnprepared())
-                || occurrence.role() == RequestRole.DELIVERS) {
+        noteStep(occurrence);
+        if (isHandled(occurrence) || occurrence.role() == RequestRole.DELIVERS) {
             boolean isWork = occurrence.isEffect()
                     || occurrence
                             .member()
                             .adapter()
                             .showsProgress(occurrence.request().api());
-            occurrence.stepNames().forEach(name -> add(name, occurrence, isWork));
+            occurrence.stepNames().forEach(name -> add(name, Form.of(occurrence), occurrence, isWork));
             if (occurrence.isEffect() && effects.size() < MOST_TIMES) {
                 occurrence
                         .instance()
@@ -115,7 +159,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized void inVain(Occurrence request) {
-        request.stepNames().forEach(name -> add(name + IN_VAIN, request, false));
+        request.stepNames().forEach(name -> add(name, Form.EMPTY_ANSWER, request, false));
     }
 
     @Override
@@ -123,18 +167,40 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         noteClient(request);
     }
 
-    private void noteClient(Occurrence occurrence) {
-        String peer = occurrence.request().peer();
-        if (!occurrence.isEffect() && clients.size() < MOST_CLIENTS) {
-            clients.put(peer.substring(peer.lastIndexOf(' ') + 1), occurrence.who());
+    private static boolean isHandled(Occurrence occurrence) {
+        return occurrence.side() == FaultType.Side.AFTER
+                && !occurrence.request().isUnprepared();
+    }
+
+    private void noteStep(Occurrence occurrence) {
+        RequestRole role = Form.of(occurrence) == Form.MESSAGE ? RequestRole.DELIVERS : occurrence.role();
+        if ((isHandled(occurrence) || role == RequestRole.DELIVERS)
+                && role != RequestRole.READS
+                && steps.size() < MOST_STEPS) {
+            steps.add(new Step(
+                    occurrence.stepNames().get(0),
+                    occurrence.describeWithoutActor(),
+                    role,
+                    occurrence.application(),
+                    System.nanoTime()));
         }
     }
 
-    private void add(String name, Occurrence occurrence, boolean isWork) {
+    private void noteClient(Occurrence occurrence) {
+        String peer = occurrence.request().peer();
+        if (!occurrence.isEffect() && clients.size() < MOST_CLIENTS) {
+            // A late request of a killed instance has no name any more.
+            clients.merge(
+                    peer.substring(peer.lastIndexOf(' ') + 1), occurrence.who(), (known, now) -> now.or(() -> known));
+        }
+    }
+
+    private void add(String moment, Form form, Occurrence occurrence, boolean isWork) {
+        String name = form.kindOf(moment);
         if (tallies.size() == MOST_KINDS && !tallies.containsKey(name)) {
             return;
         }
-        Tally tally = tallies.computeIfAbsent(name, first -> new Tally(occurrence, isWork));
+        Tally tally = tallies.computeIfAbsent(name, first -> new Tally(moment, form, occurrence, isWork));
         tally.count++;
         tally.lastNanos = System.nanoTime();
         if (tally.firstNanos.size() < MOST_TIMES) {
@@ -147,20 +213,24 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     /** {@return the kinds of steps so far, in the order of their first steps} */
     public synchronized List<Kind> kinds() {
-        return tallies.entrySet().stream()
-                .map(entry -> kind(entry.getKey(), entry.getValue()))
-                .toList();
+        return tallies.values().stream().map(StepLog::kind).toList();
     }
 
-    private static Kind kind(String name, Tally tally) {
+    private static Kind kind(Tally tally) {
         return new Kind(
-                name,
+                tally.moment,
+                tally.form,
                 tally.first.member(),
                 tally.first.role(),
                 tally.isWork,
                 tally.count,
                 List.copyOf(tally.firstNanos),
                 tally.lastNanos);
+    }
+
+    /** {@return all steps, oldest first; empty if they are too many} */
+    public synchronized List<Step> steps() {
+        return steps.size() < MOST_STEPS ? List.copyOf(steps) : List.of();
     }
 
     /** {@return the first effects of all instances, oldest first} */

@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
@@ -170,6 +171,11 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
+    public boolean isIdempotent(EdgeRequest request) {
+        return request.api().equals("DELETE") || request.api().equals("SET_DATA");
+    }
+
+    @Override
     public Optional<String> presence(EdgeRequest request) {
         return request.named(TRANSACTION).stream()
                 .findFirst()
@@ -225,5 +231,20 @@ final class KafkaAdapter extends SystemAdapter {
     @Override
     public Map<String, MessageCounts> messageCounts() {
         return engine.messageCounts();
+    }
+
+    @Override
+    public List<String> factsOfUndoneWork() {
+        if (!can(KafkaCapability.SESSIONS)
+                || !engine.hasHistory()
+                || !engine.history().isRecording()) {
+            return List.of();
+        }
+        try {
+            return EndedSessions.facts(
+                    engine.history().operations(), engine.ensemble().sessions());
+        } catch (IncompleteHistoryException tooLong) {
+            return List.of();
+        }
     }
 }

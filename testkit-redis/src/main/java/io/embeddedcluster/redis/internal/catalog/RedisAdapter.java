@@ -31,6 +31,8 @@ final class RedisAdapter extends SystemAdapter {
     private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
     private static final Set<String> RECEIVING = Vocabulary.words(
             "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX BZPOPMIN BZPOPMAX");
+    private static final Set<String> IDEMPOTENT = Vocabulary.words(
+            "SET SETEX PSETEX MSET HSET HMSET HDEL SADD SREM ZREM PFADD DEL UNLINK EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST XACK XDEL");
     private static final Set<String> READING = Vocabulary.words(
             "GET MGET EXISTS TTL PTTL TYPE STRLEN HGET HMGET HGETALL HEXISTS HLEN LINDEX LLEN LRANGE SCARD SISMEMBER SMEMBERS XLEN XPENDING XRANGE ZCARD ZRANGE ZRANGEBYSCORE ZSCORE");
 
@@ -101,6 +103,11 @@ final class RedisAdapter extends SystemAdapter {
             return RequestRole.NONE; // a server sends it when a slot moves
         }
         return api.equals("EXEC") || CommandNames.hasKeys(api) ? RequestRole.WRITES : RequestRole.NONE;
+    }
+
+    @Override
+    public boolean isIdempotent(EdgeRequest request) {
+        return IDEMPOTENT.contains(request.api());
     }
 
     @Override
