@@ -71,6 +71,9 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         if (count == 0) {
             return kind + (isRequest ? " was never handled" : " never came") + others;
         }
+        if (example.countsBothSides()) {
+            return kind + (count < usual ? " came less often" : " came more often");
+        }
         String verb = isRequest ? " was handled " : " came ";
         return kind + verb + numbers(count, usual) + others;
     }
@@ -252,13 +255,14 @@ record Differences(Baselines baselines, Work work, Traces traces) {
 
     /**
      * Returns the usual steps, topics and queues with other numbers. The counts of the topics and queues stand for the sends to them.
+     * After a loss, a topic can have got more messages than it counts.
      *
      * @param first the kinds of steps that the faults have hit
      */
     List<String> otherNumbers(List<String> first) {
         Work usual = baselines.second().atRest();
         Stream<String> ofMessages = usual.messages().keySet().stream()
-                .filter(name -> lacksMessages(name)
+                .filter(name -> (lacksMessages(name) && !hasLoss())
                         || isSurplus(name, work.messagesOf(name).storedCount()))
                 .map(name -> ofMessages(
                         name,
