@@ -103,7 +103,7 @@ final class CommandTrial implements Trial {
 
     @Override
     public String withoutKills() {
-        return PossibleCrashes.NO_APPLICATION + "; without it, a crash of the command also has no result";
+        return "there is no --application; without it, a crash of the command also has no result";
     }
 
     @Override

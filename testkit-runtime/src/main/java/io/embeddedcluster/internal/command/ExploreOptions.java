@@ -161,9 +161,7 @@ final class ExploreOptions {
         try (runs) {
             Explored explored = explore(exploration, runs, files, out);
             explored.write(files).lines().forEach(out::println);
-            Optional<String> complaint = explored.summary()
-                    .complaint(exploration.failures())
-                    .or(() -> hasChosenFailures() ? Optional.empty() : PossibleCrashes.complaint(explored.summary()));
+            Optional<String> complaint = explored.summary().complaint(exploration.failures());
             complaint.ifPresent(text -> text.lines().forEach(out::println));
             out.println(
                     explored.summary().lastLine() + (runs.isInterrupted() ? " The exploration was interrupted." : ""));
@@ -188,10 +186,6 @@ final class ExploreOptions {
         } catch (PlanException refusal) {
             return Explored.notAtAll(spec, String.valueOf(refusal.getMessage()));
         }
-    }
-
-    private boolean hasChosenFailures() {
-        return fail != null || JvmSettings.value(ExplorationSpec.FAIL).isPresent();
     }
 
     private int repeat(List<LaunchedSystem> systems, List<ArmedFault.Aim> aims)

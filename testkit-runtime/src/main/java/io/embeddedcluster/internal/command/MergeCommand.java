@@ -57,11 +57,7 @@ public final class MergeCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         merged.forEach(summary -> summary.text().lines().forEach(out::println));
         List<String> complaints = merged.stream()
-                .flatMap(summary ->
-                        summary
-                                .complaint(failures)
-                                .or(() -> PossibleCrashes.complaint(summary).filter(any -> fail == null))
-                                .stream())
+                .flatMap(summary -> summary.complaint(failures).stream())
                 .toList();
         complaints.stream().flatMap(String::lines).forEach(out::println);
         out.flush();

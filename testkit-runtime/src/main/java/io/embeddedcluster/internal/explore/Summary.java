@@ -132,16 +132,13 @@ public record Summary(
     }
 
     /** {@return in how many cases the test has failed after a fault, and the testkit can neither blame nor clear the application} */
-    public long openFailureCount() {
+    private long openFailureCount() {
         return rows.stream()
                 .filter(row -> row.result() == Result.NO_WITNESS || row.result() == Result.FAULT_LASTED)
                 .count();
     }
 
-    /** {@return how many cases have passed or failed for certain} */
-    public long judgedCount() {
-        return rows.stream().filter(row -> row.result().isJudged()).count();
-    }
+    
 
     private long count(Result.Category category) {
         return rows.stream().filter(row -> row.result().category() == category).count();

@@ -272,17 +272,14 @@ class ExploreCommandTest {
     }
 
     @Test
-    void commandThatCrashesInMostCasesDoesNotPass() throws Exception {
+    void lastLineCountsTheCrashesOfACommand() throws Exception {
         Result result = explore("SADD cart coat", "dies-of-reset", "--parallel", "1");
 
         assertThat(result.output())
-                .contains("1 passed, 0 violations, 0 deadlines, 2 unknown", "(expected: --application")
+                .contains("1 passed, 0 violations, 0 deadlines, 2 unknown", "there is no --application")
                 .endsWith("The test has failed in 2 cases that could not be judged.\n");
-        assertThat(result.status()).isOne();
-        assertThat(program(List.of("merge", folder.toString())).status()).isOne();
-        assertThat(program(List.of("merge", "--fail", "violation,deadline", folder.toString()))
-                        .status())
-                .isZero();
+        assertThat(result.status()).isZero();
+assertThat(program(List.of("merge", "--fail", "unknown", folder.toString())).status()).isOne();
     }
 
     @Test
