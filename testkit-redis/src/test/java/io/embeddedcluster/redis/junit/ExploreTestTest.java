@@ -217,7 +217,7 @@ class ExploreTestTest {
         assertThat(failures(direct)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
         assertThat(failures(asValue)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(asValue)).contains("no witness of a bug: lose-answer [1]");
+        assertThat(summary(asValue)).contains("does not prove a bug: lose-answer [1]");
         assertThat(failures(hasty)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(hasty)).contains("failed before the application could recover: outage [1]");
     }

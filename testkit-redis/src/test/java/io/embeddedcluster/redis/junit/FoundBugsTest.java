@@ -8,6 +8,7 @@ import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -226,6 +228,92 @@ class FoundBugsTest {
         @Override
         void judge(List<String> seen) {
             assertThat(seen).containsAll(ORDERS);
+        }
+    }
+
+    @Test
+    void duplicateIsAViolationAlthoughALesserWriteIsMissingAndAnotherComesLate() {
+        assertThat(summary(run(UntidyTestCase.class, ONLY_WARN, "embeddedcluster.explore.except=SET")))
+                .contains("  violation: kill-instance-after [2]");
+    }
+
+    /** Only the first start of the worker writes a receipt. A later start cleans up, a second after its work. */
+    static class UntidyTestCase extends Restarted {
+        @Override
+        void work(Jedis client, Consumer<String> ship, boolean isFirstStart) throws InterruptedException {
+            ORDERS.forEach(ship);
+            if (isFirstStart) {
+                client.set("receipt", "");
+            }
+            isDone = true;
+            if (!isFirstStart) {
+                TimeUnit.SECONDS.sleep(1);
+                client.set("clean", "");
+            }
+        }
+
+        @Override
+        void judge(World world) {
+            world.await().until("the work is done", () -> isDone);
+            assertThat(shipped).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void waitThatEndsWhileTheTestkitHoldsTheTestIsNoViolation() {
+        assertThat(summary(run(ImpatientTestCase.class, ONLY_WARN)))
+                .contains(
+                        " 0 violations, 0 deadlines, ",
+                        "the application still worked after the test had judged: kill-instance-after");
+    }
+
+    /** The test allows duplicates. But after a kill, the worker still works at the end of the wait. */
+    static class ImpatientTestCase extends Restarted {
+        @Override
+        void work(Jedis client, Consumer<String> ship, boolean isFirstStart) throws InterruptedException {
+            for (int round = 0; round < (isFirstStart ? 0 : 10); round++) {
+                ship.accept(ORDERS.get(0));
+                TimeUnit.MILLISECONDS.sleep(200);
+            }
+            ORDERS.forEach(ship);
+            isDone = true;
+        }
+
+        @Override
+        void judge(World world) {
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .atMost(Duration.ofMillis(1_500))
+                    .until(() -> isDone);
+        }
+    }
+
+    abstract static class Restarted extends Shop {
+        volatile boolean isDone;
+
+        abstract void work(Jedis client, Consumer<String> ship, boolean isFirstStart) throws InterruptedException;
+
+        abstract void judge(World world);
+
+        @ExploreTest(except = {"before", "pause", "add", "restart", "expire", "then"})
+        void test(World world) {
+            AtomicInteger starts = new AtomicInteger();
+            Effects<String> effects = world.effects("shipped");
+            world.application("shipper", 1, instance -> {
+                boolean isFirstStart = starts.getAndIncrement() == 0;
+                Thread worker = new Thread(() -> {
+                    try (Jedis client =
+                            new Jedis(HostAndPort.from(instance.properties().getProperty("redis.nodes")))) {
+                        TimeUnit.MILLISECONDS.sleep(150);
+                        work(client, effects.by(instance).andThen(shipped::add), isFirstStart);
+                    } catch (InterruptedException killed) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+                worker.start();
+                return worker::join;
+            });
+            judge(world);
         }
     }
 }

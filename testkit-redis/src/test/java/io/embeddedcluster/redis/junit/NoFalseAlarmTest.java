@@ -126,7 +126,7 @@ class NoFalseAlarmTest {
 
     @Test
     void serviceMayReturnFalseAndUnlock() {
-        assertThat(summaryOfGreen(UnlockingTestCase.class)).contains("the servers have no witness of a bug: ");
+        assertThat(summaryOfGreen(UnlockingTestCase.class)).contains("the history does not prove a bug: ");
     }
 
     static class UnlockingTestCase extends Shop {

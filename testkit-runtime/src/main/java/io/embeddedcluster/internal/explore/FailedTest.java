@@ -51,8 +51,9 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
      * Returns the failure.
      *
      * @param watchedUntilNanos until when the testkit has watched the application after the failure; empty if it has not
+     * @param heldAt the stack of the test when the testkit has held it; empty if it has not
      */
-    Failure observe(Senders senders, OptionalLong watchedUntilNanos) {
+    Failure observe(Senders senders, OptionalLong watchedUntilNanos, List<StackTraceElement> heldAt) {
         boolean mayBeClosed = !trial.keepsApplication();
         List<String> missingWork = differences.missingWork();
         boolean hasBacklog = !differences.backlogs().isEmpty();
@@ -84,6 +85,14 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
         facts.put(Fact.RESUMED, times.stall().compareTo(times.sinceRecovery()) < 0);
         facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
+        facts.put(
+                Fact.WORKS_ON_ITS_OWN,
+                !mayBeClosed
+                        && differences.baselines().knowsBackground()
+                        && hits().allMatch(hit -> hit.occurrence().isEffect()));
+        facts.put(
+                Fact.FAILED_IN_HOLD,
+                !heldAt.isEmpty() && linesOfTest(heldAt).equals(linesOfTest(List.of(exception.getStackTrace()))));
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
         facts.put(
                 Fact.HIT_THE_TEST,
@@ -97,6 +106,12 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                 times.stall(),
                 times.leastStall(),
                 facts.keySet().stream().filter(facts::get).collect(Collectors.toSet()));
+    }
+
+    private List<StackTraceElement> linesOfTest(List<StackTraceElement> stack) {
+        return stack.stream()
+                .filter(frame -> trial.isClassOfTest(frame.getClassName()))
+                .toList();
     }
 
     private Stream<Hit> hits() {

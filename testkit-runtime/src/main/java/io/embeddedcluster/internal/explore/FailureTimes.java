@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines baselines, Duration reconnectPause) {
 
     /** An error of a fault reaches a test sooner than this, even if a client first runs into its timeout of two seconds. */
-    private static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
+    static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
 
     Stream<Hit> hits() {
         return fired.stream().flatMap(fault -> fault.hit().stream());

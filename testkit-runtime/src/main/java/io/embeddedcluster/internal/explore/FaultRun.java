@@ -130,6 +130,7 @@ final class FaultRun extends Run {
         private final Thread test = Thread.currentThread();
         private final TestThread watchdog;
         private final List<InstanceFailure> deaths = new ArrayList<>();
+        private volatile List<StackTraceElement> heldAt = List.of();
 
         WithFaults(Trial trial) {
             this.trial = trial;
@@ -154,8 +155,10 @@ final class FaultRun extends Run {
                 SkippedTime.afterNextWait(test, this::holdTest);
                 return;
             }
+            heldAt = List.of(test.getStackTrace());
             try {
                 armed.forEach(ArmedFault::awaitRest);
+                new Rest(world.moments(), log).awaitRetries();
             } catch (EngineException interrupted) {
                 // The thread is still interrupted, so its own wait ends too.
             }
@@ -308,7 +311,7 @@ final class FaultRun extends Run {
             Differences differences = new Differences(
                     baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
             FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
-            Failure failure = failed.observe(senders, watch());
+            Failure failure = failed.observe(senders, watch(), heldAt);
             takeDeaths();
             boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
             Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);

@@ -27,6 +27,12 @@ record Rest(Moments moments, StepLog log) {
         Quiet.await(QUIET_LIMIT, System.nanoTime(), log::sinceWork, () -> false);
     }
 
+    /** Waits for the work that a client repeats after a pause, such as the release of a lock. */
+    void awaitRetries() {
+        boolean unusedHasJumped = idle(FailureTimes.SHORTEST_WAIT, FailureTimes.SHORTEST_WAIT);
+        await(0);
+    }
+
     /** Lets time pass on the clock of this JVM. If the clock does not jump, only the real time passes, and the result is false. */
     static boolean idle(Duration onClock, Duration inRealTime) {
         long beginNanos = System.nanoTime();

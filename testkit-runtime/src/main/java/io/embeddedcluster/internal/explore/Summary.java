@@ -138,8 +138,6 @@ public record Summary(
                 .count();
     }
 
-    
-
     private long count(Result.Category category) {
         return rows.stream().filter(row -> row.result().category() == category).count();
     }

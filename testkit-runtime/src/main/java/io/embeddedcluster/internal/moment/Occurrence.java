@@ -31,7 +31,8 @@ public record Occurrence(
     private static final int MOST_SUBJECTS = 8;
     private static final String ANY_CLIENT = " by any client";
 
-    boolean isEffect() {
+    /** {@return whether the application has an effect, which no server sees} */
+    public boolean isEffect() {
         return request.api().equals(FaultType.EFFECT);
     }
 

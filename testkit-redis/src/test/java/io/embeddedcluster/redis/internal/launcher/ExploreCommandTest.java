@@ -279,7 +279,9 @@ class ExploreCommandTest {
                 .contains("1 passed, 0 violations, 0 deadlines, 2 unknown", "there is no --application")
                 .endsWith("The test has failed in 2 cases that could not be judged.\n");
         assertThat(result.status()).isZero();
-assertThat(program(List.of("merge", "--fail", "unknown", folder.toString())).status()).isOne();
+        assertThat(program(List.of("merge", "--fail", "unknown", folder.toString()))
+                        .status())
+                .isOne();
     }
 
     @Test

@@ -48,6 +48,10 @@ public record Failure(
         CALL_DELAYED,
         /** Writes, effects or messages are missing. */
         WORK_MISSING,
+        /** The faults have come at effects, and not at calls, and the testkit can watch for a long time whether missing work still comes. */
+        WORKS_ON_ITS_OWN,
+        /** The test has failed in the call in which the testkit has held it. So the hold may have used up its wait. */
+        FAILED_IN_HOLD,
         /** A message has gone to a new topic or queue, and no other message is lost or waits. */
         DIVERTED,
         /** The application has gone on with its work after the failure. Only a watched run can show this. */

@@ -4,6 +4,7 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_DELAYE
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_GIVEN_UP;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CHECKED_EARLY;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.FAILED_IN_HOLD;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOSED;
@@ -12,6 +13,7 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.RESUMED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.SURPLUS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WITNESS;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WORKS_ON_ITS_OWN;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WORK_MISSING;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.WRITE_REPEATED;
 
@@ -77,7 +79,10 @@ public final class Judge {
             if (held.isEmpty() && !failureOf(failed.get(0)).hasWaited()) {
                 return Experiment.HELD_TEST;
             }
-            if (held.stream().noneMatch(run -> failsAlike(run, evidence) && !hasLateWork(run))) {
+            if (held.stream()
+                    .noneMatch(run -> failsAlike(run, evidence)
+                            && !hasLateWork(run)
+                            && !failureOf(run).has(FAILED_IN_HOLD))) {
                 return Result.JUDGED_EARLY;
             }
         }
@@ -182,7 +187,7 @@ public final class Judge {
             return Result.VIOLATION;
         }
         boolean hasWitness = failure.has(WITNESS) || (failure.has(SURPLUS) && unserved.isEmpty());
-        boolean hasFinished = !failure.has(WORK_MISSING)
+        boolean hasFinished = (!failure.has(WORK_MISSING) || mayNeedLessWork(failure))
                 && !failure.has(CALL_GIVEN_UP)
                 && !(faults == Faults.STILL_LASTED && failure.has(MAY_BE_CLOSED));
         if (hasWitness && hasFinished && !failure.has(DIVERTED)) {
@@ -195,5 +200,10 @@ public final class Judge {
             return Result.FAULT_LASTED;
         }
         return failure.has(DIVERTED) ? Result.DIVERTED : Result.NO_WITNESS;
+    }
+
+    /** An application can reach its result with fewer writes, as when the end of a session has freed its lock. The watch shows whether they still come. */
+    private static boolean mayNeedLessWork(Failure failure) {
+        return failure.has(WITNESS) && failure.has(WORKS_ON_ITS_OWN) && failure.has(RESUMED) && !failure.hasWaited();
     }
 }

@@ -12,7 +12,7 @@ public enum Result implements Decision {
     FLAKY(Category.UNKNOWN, "the test also fails without a fault"),
     NOT_IN_REAL_TIME(Category.UNKNOWN, "failed again and again, but not in the run that was to show it"),
     REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call"),
-    NO_WITNESS(Category.UNKNOWN, "failed too soon to show a stall, and the servers have no witness of a bug"),
+    NO_WITNESS(Category.UNKNOWN, "failed too soon to show a stall, and the history does not prove a bug"),
     FAULT_LASTED(Category.UNKNOWN, "failed before the application could recover"),
     JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),
     ASSUMES_TIME(Category.UNKNOWN, "the test also fails if the request only comes late"),

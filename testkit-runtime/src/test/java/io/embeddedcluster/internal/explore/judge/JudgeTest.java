@@ -68,6 +68,10 @@ class JudgeTest {
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS                             | VIOLATION
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS CALL_GIVEN_UP               | NO_WITNESS
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS WORK_MISSING                | NO_WITNESS
+            TEST           | WERE_UNDONE  | 0  | 0  | WITNESS WORK_MISSING WORKS_ON_ITS_OWN         | NO_WITNESS
+            TEST           | WERE_UNDONE  | 2  | 0  | WITNESS WORK_MISSING WORKS_ON_ITS_OWN RESUMED | VIOLATION
+            TEST           | WERE_UNDONE  | 2  | 0  | SURPLUS WORK_MISSING WORKS_ON_ITS_OWN RESUMED | NO_WITNESS
+            TEST           | WERE_UNDONE  | 30 | 29 | WITNESS WORK_MISSING WORKS_ON_ITS_OWN RESUMED | DEADLINE
             TEST           | WERE_UNDONE  | 2  | 0  | READ_AFTER_LOSS WORK_MISSING        | VIOLATION
             TEST           | WERE_UNDONE  | 0  | 0  | READ_AFTER_ERROR CALL_GIVEN_UP      | VIOLATION
             TEST           | WERE_UNDONE  | 0  | 0  | READ_AFTER_LOSS CALL_GIVEN_UP       | NO_WITNESS
@@ -122,6 +126,9 @@ class JudgeTest {
 
         assertThat(Judge.confirm(early, TWO_PASSED, false)).isEqualTo(Experiment.HELD_TEST);
         assertThat(Judge.confirm(early.plus(Experiment.HELD_TEST, PASSED), TWO_PASSED, false))
+                .isEqualTo(Result.JUDGED_EARLY);
+        Observation usedUp = failed(Source.TEST, Faults.WERE_UNDONE, 0, 0, "WITNESS FAILED_IN_HOLD");
+        assertThat(Judge.confirm(early.plus(Experiment.HELD_TEST, usedUp), TWO_PASSED, false))
                 .isEqualTo(Result.JUDGED_EARLY);
         assertThat(Judge.confirm(early.plus(Experiment.HELD_TEST, surplus), TWO_PASSED, false))
                 .isEqualTo(Experiment.REPEAT);
