@@ -71,9 +71,7 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         if (count == 0) {
             return kind + (isRequest ? " was never handled" : " never came") + others;
         }
-        if (example.countsBothSides()) {
-            return kind + (count < usual ? " came less often" : " came more often");
-        }
+
         String verb = isRequest ? " was handled " : " came ";
         return kind + verb + numbers(count, usual) + others;
     }

@@ -31,16 +31,8 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
      *
      * @param isWork as in {@link StepLog.Kind}, like the moment
      * @param isExact false if the number depends on how a client batches its messages
-     * @param countsBothSides whether a message counts when it enters a link, and again when it leaves; a report must not print such a number
      */
-    record Steps(
-            String moment,
-            Form form,
-            int count,
-            RequestRole role,
-            boolean isWork,
-            boolean isExact,
-            boolean countsBothSides)
+    record Steps(String moment, Form form, int count, RequestRole role, boolean isWork, boolean isExact)
             implements Serializable {
         String kind() {
             return form.kindOf(moment);
@@ -73,20 +65,11 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
         for (StepLog.Kind kind : log.kinds()) {
             boolean isBatched = kind.role() == RequestRole.RECEIVES
                     || (kind.role() == RequestRole.SENDS && counting.contains(kind.member()));
-            boolean countsBothSides =
-                    kind.form() == Form.MESSAGE && !kind.member().adapter().hasServers();
             int count = kind.countUntil(untilNanos);
             if (count > 0) {
                 steps.put(
                         kind.name(),
-                        new Steps(
-                                kind.moment(),
-                                kind.form(),
-                                count,
-                                kind.role(),
-                                kind.isWork(),
-                                !isBatched,
-                                countsBothSides));
+                        new Steps(kind.moment(), kind.form(), count, kind.role(), kind.isWork(), !isBatched));
             }
         }
         return new Work(steps, messages);

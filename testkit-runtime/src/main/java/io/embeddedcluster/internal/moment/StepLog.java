@@ -141,7 +141,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
         noteClient(occurrence);
         noteStep(occurrence);
-        if (isHandled(occurrence) || occurrence.role() == RequestRole.DELIVERS) {
+        if (isStep(occurrence, occurrence.role())) {
             boolean isWork = occurrence.isEffect()
                     || occurrence
                             .member()
@@ -167,16 +167,16 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         noteClient(request);
     }
 
-    private static boolean isHandled(Occurrence occurrence) {
+    /** The message of a server has only one side. A link without servers shows both sides, and the second side counts. */
+    private static boolean isStep(Occurrence occurrence, RequestRole role) {
         return occurrence.side() == FaultType.Side.AFTER
-                && !occurrence.request().isUnprepared();
+                ? !occurrence.request().isUnprepared()
+                : role == RequestRole.DELIVERS && occurrence.member().adapter().hasServers();
     }
 
     private void noteStep(Occurrence occurrence) {
         RequestRole role = Form.of(occurrence) == Form.MESSAGE ? RequestRole.DELIVERS : occurrence.role();
-        if ((isHandled(occurrence) || role == RequestRole.DELIVERS)
-                && role != RequestRole.READS
-                && steps.size() < MOST_STEPS) {
+        if (isStep(occurrence, role) && role != RequestRole.READS && steps.size() < MOST_STEPS) {
             steps.add(new Step(
                     occurrence.stepNames().get(0),
                     occurrence.describeWithoutActor(),

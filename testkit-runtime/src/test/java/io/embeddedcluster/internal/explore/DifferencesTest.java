@@ -3,8 +3,6 @@ package io.embeddedcluster.internal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.moment.StepLog.Form;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,22 +20,11 @@ class DifferencesTest {
         return new Work(Map.of(), Map.of("topic orders", new MessageCounts(count, 0)));
     }
 
-    private static Work passed(int count) {
-        Work.Steps steps =
-                new Work.Steps("MESSAGE of link feed", Form.MESSAGE, count, RequestRole.DELIVERS, true, true, true);
-        return new Work(Map.of(steps.kind(), steps), Map.of());
-    }
-
     @Test
     void topicThatHasLostMessagesHasStillGotThem() {
         assertThat(numbers(stored(10), stored(4), Map.of()))
                 .containsExactly("topic orders got only 4 messages instead of 10");
         assertThat(numbers(stored(10), stored(4), Map.of("lost-write orders-#", "")))
                 .isEmpty();
-    }
-
-    @Test
-    void messagesThatCountOnBothSidesOfALinkGetNoNumber() {
-        assertThat(numbers(passed(20), passed(8), Map.of())).containsExactly("MESSAGE of link feed came less often");
     }
 }
