@@ -29,7 +29,7 @@ record ListenerContainers(ApplicationContext context, TestSources ofTests) {
 
     /** Only objects of these classes lead to further parts. A registry or a factory would lead to other containers. */
     private static final Pattern OPENED =
-            Pattern.compile("org\\.springframework\\.(kafka|amqp\\.rabbit|jms)\\.listener\\..*");
+            Pattern.compile("org\\.springframework\\.(kafka|amqp|amqp\\.rabbit|jms)\\.listener\\..*");
 
     private static final String HANDLER_METHOD = "org.springframework.messaging.handler.HandlerMethod";
 
