@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.source.QuarkusTests;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;

@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.source;
 
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -10,16 +10,17 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * Recognizes a {@code @QuarkusTest}. Quarkus loads such a class together with its application, keeps the application for all later classes, and cannot
  * start it twice. So the runs must wait for the last test, and Quarkus must load the class again for each run. This class does not link to Quarkus.
  */
-final class QuarkusTests {
-    static final String PACKAGE = "io.quarkus.";
+public final class QuarkusTests {
+    /** The beginning of the names of the classes of Quarkus. */
+    public static final String PACKAGE = "io.quarkus.";
 
     private static final String ANNOTATION = PACKAGE + "test.junit.QuarkusTest";
     private static final Pattern OUTERMOST_CLASS = Pattern.compile("\\[class:([^]]+)]");
 
     private QuarkusTests() {}
 
-    /** @param testId as JUnit names a test or its class */
-    static boolean have(String testId) {
+    /** {@return whether the test or class with this id of JUnit is such a test} */
+    public static boolean have(String testId) {
         Matcher name = OUTERMOST_CLASS.matcher(testId);
         return name.find()
                 && ReflectionSupport.tryToLoadClass(name.group(1)).toOptional().stream()
