@@ -8,6 +8,8 @@ import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,8 +22,11 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /** The test sends through the connection of the application's listener, as Spring does by default, and the application keeps its work in memory. */
 @Timeout(300)
@@ -45,6 +50,12 @@ class ExploredSharedConnectionTest {
     void secondDeliveryIsAWitness() {
         assertThat(summary(OnceTestCase.class))
                 .contains("  violation: ", "MESSAGE of queue deposits came 4 times instead of 3", " 0 deadlines, ");
+    }
+
+    @Test
+    void secondDeliveryToAListenerOfTheTestIsNoFind() {
+        assertThat(summary(ListenerOfTestTestCase.class))
+                .contains(" 0 violations, 0 deadlines, ", "the fault reached the test's own call: lose-request");
     }
 
     @Test
@@ -84,6 +95,22 @@ class ExploredSharedConnectionTest {
         @ExploreTest(except = {"MESSAGE", "answer", "close", "time-out", "outage", "restart", "then"})
         void test(RabbitCluster rabbit) {
             assertThat(deposit(rabbit)).doesNotHaveDuplicates();
+        }
+    }
+
+    /** A bean of a class of the JDK stands for an application with its own sources. The ledger then belongs to the test. */
+    @Import(ListenerOfTestTestCase.Elsewhere.class)
+    static class ListenerOfTestTestCase extends OnceTestCase {
+        @Retention(RetentionPolicy.RUNTIME)
+        @SpringBootConfiguration
+        @interface MainClass {}
+
+        static class Elsewhere {
+            @Bean
+            @MainClass
+            Object application() {
+                return new Object();
+            }
         }
     }
 
