@@ -84,6 +84,9 @@ final class SendLog {
     private List<StackTraceElement> waitAtReceipt = List.of();
 
     private boolean hasReceipt;
+    /** A test that polls can do the work of the application itself. */
+    private boolean hasTestPolled;
+
     private boolean isSenderOfTestKnown;
     private int lookCount;
     private int receiptCount;
@@ -102,7 +105,7 @@ final class SendLog {
 
     /** A test that does not wait for its message still waits for this request. Before the first receipt, it may prepare the application's clients. */
     void prepares(Occurrence request) {
-        if (mayTestSend && hasReceipt && request.instance().isEmpty() && lookCount < MOST_LOOKS) {
+        if (hasReceipt && !hasTestPolled && request.instance().isEmpty() && lookCount < MOST_LOOKS) {
             Client client = clients.computeIfAbsent(ClientName.of(request), first -> new Client());
             if (client.lookCount == 0) {
                 lookCount++;
@@ -117,11 +120,7 @@ final class SendLog {
     /** {@return the send; empty if the occurrence sends no message} */
     Optional<Send> add(Occurrence occurrence) {
         if (mayTestSend && occurrence.isReceipt()) {
-            hasReceipt = true;
-            waitAtReceipt = receiptCount++ < MOST_LOOKS
-                            && waitsForOthers(occurrence.member().adapter())
-                    ? test.place()
-                    : List.of();
+            noteReceipt(occurrence.member().adapter());
         }
         if (occurrence.role() != RequestRole.SENDS) {
             return Optional.empty();
@@ -135,6 +134,14 @@ final class SendLog {
         }
         boolean isSeen = known.isEmpty() && !client.isEarly && isTestInSend(occurrence);
         return Optional.of(new Send(occurrence, isSeen ? Optional.of(Sender.TEST) : known, client));
+    }
+
+    private void noteReceipt(SystemAdapter adapter) {
+        hasTestPolled |= receiptCount < MOST_LOOKS_PER_CLIENT
+                && !isApplicationElsewhere
+                && test.callsOnItsThread(adapter.consumerPackages());
+        hasReceipt = true;
+        waitAtReceipt = receiptCount++ < MOST_LOOKS && waitsForOthers(adapter) ? test.place() : List.of();
     }
 
     /** The test and the application can share a pool of connections, so each send needs a look. A method can have the name of its command. */

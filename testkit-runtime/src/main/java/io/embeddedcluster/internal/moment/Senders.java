@@ -71,6 +71,7 @@ public final class Senders implements Moments.Listener, AutoCloseable {
 
     /**
      * Returns whether a fault has broken the connection of the test before its input had arrived. The test and the application can share a connection.
+     * Without servers, each conversation of the application begins with a send, so an early send is no input.
      *
      * @param lacking the names of the topics, queues and steps that have got fewer messages than without faults
      */
@@ -83,6 +84,7 @@ public final class Senders implements Moments.Listener, AutoCloseable {
         return handledCount < withoutFaults.inputCount()
                 // A test that sends in phases has less input after an early failure.
                 && input.stream()
+                        .filter(send -> send.member().adapter().hasServers())
                         .filter(send -> !send.member().senders().hasTestNoOpenMessage())
                         .filter(send -> hits.stream()
                                 .anyMatch(hit -> hit.reachesOtherClients()
