@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 
 /** A correct application passes each storm, and the check raises no false alarm. */
 @Tag("comparison")
+@Timeout(600)
 class JmsChaosTest {
 
     @ChaosTest(runs = 4, everyMillis = 50, shrinkSeconds = 0)
@@ -38,7 +40,9 @@ class JmsChaosTest {
     @ChaosTest(runs = 2, everyMillis = 50, shrinkSeconds = 0)
     @EmbeddedJms(queues = "orders")
     void artemisAloneLosesNoOrderOfAmqp(Storm storm, JmsCluster jms, World world) {
-        shipsDuring(storm, jms, new org.apache.qpid.jms.JmsConnectionFactory(jms.amqpUrl()), world);
+        // observed: Qpid JMS 2.7 can wait for ever if its new connection breaks while it recovers a transacted session.
+        String url = jms.amqpUrl() + "&jms.requestTimeout=30000";
+        shipsDuring(storm, jms, new org.apache.qpid.jms.JmsConnectionFactory(url), world);
     }
 
     private static void shipsDuring(Storm storm, JmsCluster jms, ConnectionFactory factory, World world) {

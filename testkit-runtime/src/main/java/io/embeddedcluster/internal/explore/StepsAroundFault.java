@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Tells what the application has done around a fault. The step that loses work can be the same as in a run without faults, such as a commit that
+ * Lists the steps of the application around a fault. The step that loses work can be the same as in a run without faults, such as a commit that
  * comes too early. So no difference shows it.
  */
 final class StepsAroundFault {

@@ -67,7 +67,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
             int count,
             List<Long> firstNanos,
             long lastNanos) {
-        /** {@return the name that tells this kind from all other kinds} */
+        /** {@return a name that no other kind has} */
         public String name() {
             return form.kindOf(moment);
         }
