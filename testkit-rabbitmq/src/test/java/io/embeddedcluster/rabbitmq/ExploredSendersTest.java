@@ -142,6 +142,8 @@ class ExploredSendersTest {
                 factory.setPassword(rabbit.password());
                 return consume(factory, shipped.by(instance));
             });
+            // The test can end before the moment after its last effect, so it needs a second effect.
+            send(world, shop, "orders", shipped);
             send(world, shop, "orders", shipped);
         }
     }
