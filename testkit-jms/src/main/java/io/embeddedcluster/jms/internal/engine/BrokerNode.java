@@ -213,6 +213,10 @@ final class BrokerNode implements NodeProgram, BrokerListener {
     @Override
     public void shutdown(Runnable done) {
         stopServing("was shut down");
+        if (member.isPresent() && !Boolean.parseBoolean(seat.plan().config().get("gracefulShutdownEnabled"))) {
+            // While Artemis disconnects its clients, it can still confirm a send that its backup lacks.
+            clients.values().forEach(RelayedConnection::stopConfirming);
+        }
         seat.broker().stop(() -> host.execute(done));
     }
 

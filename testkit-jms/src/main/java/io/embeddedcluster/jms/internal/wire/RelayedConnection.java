@@ -40,6 +40,7 @@ public final class RelayedConnection implements StreamHandler {
     private @Nullable Protocol protocol;
     private String clientId = "";
     private boolean isUnreadable;
+    private boolean mayConfirm = true;
 
     /** @param connect opens the stream to the broker */
     public RelayedConnection(Host host, Stream client, Function<StreamHandler, Stream> connect, Traffic traffic) {
@@ -74,6 +75,11 @@ public final class RelayedConnection implements StreamHandler {
         loseAnswers();
         client.reset();
         broker.close();
+    }
+
+    /** From now on, the client gets a reset instead of the confirmation of a message. All other frames pass, such as the goodbye of the broker. */
+    public void stopConfirming() {
+        mayConfirm = false;
     }
 
     private void loseAnswers() {
@@ -325,6 +331,10 @@ public final class RelayedConnection implements StreamHandler {
         }
 
         private void pass(Reply reply, ByteBuffer frame) {
+            if (!mayConfirm && reply.answered().stream().anyMatch(request -> !request.sends.isEmpty())) {
+                reset();
+                return;
+            }
             reply.answered().forEach(receipts::answered);
             reply.answered().forEach(request -> history.end(request, reply.isError()));
             if (reply.source() != null) {
