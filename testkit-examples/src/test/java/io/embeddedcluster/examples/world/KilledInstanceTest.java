@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -61,6 +63,41 @@ class KilledInstanceTest {
 
         world.await()
                 .until("the instance has no thread", () -> threadsOf("sender-1").isEmpty());
+    }
+
+    @Test
+    void threadThatClosesItsOwnClientsEndsAfterCloseHasGivenUp(World world) {
+        Instance instance = world.application("streaming", 1, started -> {
+                    AtomicBoolean isClosing = new AtomicBoolean();
+                    CountDownLatch hasGivenUp = new CountDownLatch(1);
+                    Thread thread = new Thread(() -> {
+                        boolean unusedIsOpen = UninterruptibleWait.on(hasGivenUp, Duration.ofMinutes(1));
+                        // Each park stands for a client that waits for its servers.
+                        for (int client = 0; client < 6; client++) {
+                            while (!Thread.interrupted()) {
+                                LockSupport.park();
+                            }
+                        }
+                    });
+                    thread.start();
+                    return () -> {
+                        if (!isClosing.getAndSet(true)) {
+                            try {
+                                thread.join();
+                            } finally {
+                                hasGivenUp.countDown();
+                            }
+                        }
+                    };
+                })
+                .instance(1);
+
+        instance.kill();
+
+        world.await()
+                .until(
+                        "the instance has no thread",
+                        () -> threadsOf("streaming-1").isEmpty());
     }
 
     @Test

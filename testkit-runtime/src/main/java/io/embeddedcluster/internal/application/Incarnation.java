@@ -27,6 +27,9 @@ final class Incarnation {
     /** Each client that waits for its servers can cost one call of {@code close()}. */
     private static final int MOST_CLOSE_CALLS = 5;
 
+    /** The idle threads of a pool outlast each interrupt. */
+    private static final Duration REMAINING_LIMIT = Duration.ofSeconds(1);
+
     private static final String CLOSE = "close";
 
     /** How long the threads of an instance may ignore interrupts. */
@@ -168,11 +171,28 @@ final class Incarnation {
     boolean force() {
         long deadlineNanos = System.nanoTime() + FORCE_LIMIT.toNanos();
         CompletableFuture<?> first = close();
-        boolean isCutShort = interruptUntilDone(first, deadlineNanos);
+        if (!interruptUntilDone(first, deadlineNanos)) {
+            return first.isDone();
+        }
+        boolean isCutShort = true;
         for (int count = 1; isCutShort && count < MOST_CLOSE_CALLS && threads.hasThreadBeside(CLOSE); count++) {
             isCutShort = interruptUntilDone(callClose(), deadlineNanos);
         }
-        return first.isDone();
+        interruptRemainingThreads();
+        return true;
+    }
+
+    /** A thread can close its own clients after {@code close()} has given up on it, as in Kafka Streams. Each of these clients waits for its servers. */
+    private void interruptRemainingThreads() {
+        boolean unusedAreLeft = Polling.askEvery(
+                BETWEEN_INTERRUPTS,
+                threads.getName() + " has no thread",
+                REMAINING_LIMIT,
+                () -> {
+                    threads.interruptBeside(CLOSE);
+                    return threads.hasThreadBeside(CLOSE);
+                },
+                areLeft -> !areLeft);
     }
 
     /** {@return whether the call of {@code close()} has ended, and was interrupted before} */
