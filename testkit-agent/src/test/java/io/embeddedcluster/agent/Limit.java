@@ -47,6 +47,16 @@ enum Limit implements Scenario {
         }
         assertThat(ended).containsExactly(1, 2, 3);
     }),
+    JUMP_HAS_ITS_LEAST_LENGTH(() -> {
+        Agent.jumpAtLeast(Duration.ofHours(1)::toNanos);
+        try {
+            long beginNanos = System.nanoTime();
+            TimeUnit.MINUTES.sleep(1);
+            assertThat(Duration.ofNanos(System.nanoTime() - beginNanos)).isGreaterThan(Duration.ofMinutes(59));
+        } finally {
+            Agent.jumpAtLeast(() -> 0);
+        }
+    }),
     JUMPS_ARE_NO_REAL_TIME(() -> {
         TimeUnit.HOURS.sleep(1);
         long beforeNanos = System.nanoTime();

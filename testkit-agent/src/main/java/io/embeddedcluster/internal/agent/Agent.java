@@ -35,6 +35,16 @@ public final class Agent {
         TIMEKEEPER.allow(isAllowed);
     }
 
+    /** Sets the least length of a jump. The timekeeper asks before each jump, so the supplier must not wait or throw. */
+    public static void jumpAtLeast(LongSupplier nanos) {
+        TIMEKEEPER.jumpAtLeast(nanos);
+    }
+
+    /** {@return the agent's own thread} */
+    public static Thread timekeeper() {
+        return TIMEKEEPER.thread;
+    }
+
     /** Lets the clock jump whatever the present thread does. The waits of this thread then last their real time. */
     public static void ignoreThisThread() {
         Waiter.forget(Thread.currentThread());

@@ -74,9 +74,9 @@ final class Standstill {
         return waitCount != Waiter.waitCount();
     }
 
-    /** {@return the next deadline, as a value of {@link SkippingClock#nanoTime}} Only if {@link #lastsUntilDeadline}. */
-    long deadlineNanos() {
-        return nowNanos + remainingNanos;
+    /** {@return the next deadline, or the end of a least time, as a value of {@link SkippingClock#nanoTime}} Only if {@link #lastsUntilDeadline}. */
+    long deadlineNanos(long leastNanos) {
+        return nowNanos + Math.max(remainingNanos, leastNanos);
     }
 
     /** {@return whether nothing can happen in this JVM before the next deadline} */

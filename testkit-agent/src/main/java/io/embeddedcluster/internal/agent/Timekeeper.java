@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /** The thread that moves the clock to the next deadline whenever all other threads wait. Threading: any thread can call the methods. */
 final class Timekeeper {
@@ -21,12 +22,13 @@ final class Timekeeper {
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final Thread thread = new Thread(this::run, "embedded-cluster-timekeeper");
+    final Thread thread = new Thread(this::run, "embedded-cluster-timekeeper");
     private final AtomicReference<String> obstacle = new AtomicReference<>("");
     private final UnseenWaits unseenWaits = new UnseenWaits();
     private final Queue<Runnable> dueAtTick = new ConcurrentLinkedQueue<>();
     private volatile String defect = "";
     private volatile boolean isAllowed;
+    private volatile LongSupplier leastJumpNanos = () -> 0;
     private int eagerCount;
     private long tickRealNanos = System.nanoTime();
     private long calmSinceRealNanos = System.nanoTime();
@@ -39,6 +41,10 @@ final class Timekeeper {
     void allow(boolean jumps) {
         isAllowed = jumps;
         LockSupport.unpark(thread);
+    }
+
+    void jumpAtLeast(LongSupplier nanos) {
+        leastJumpNanos = nanos;
     }
 
     /** Ends all jumps for good. */
@@ -85,7 +91,7 @@ final class Timekeeper {
             return WITHOUT_JUMPS_NANOS;
         }
         if (standstill.lastsUntilDeadline() && isAllowed) {
-            SkippingClock.jumpTo(standstill.deadlineNanos());
+            SkippingClock.jumpTo(standstill.deadlineNanos(leastJumpNanos.getAsLong()));
             eagerCount = EAGER_LOOKS;
             beginCalm();
             return 0;

@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -154,6 +155,32 @@ class WorkersTest {
         void test(RedisCluster redis) throws InterruptedException {
             TimeUnit.SECONDS.sleep(301);
             counts(redis);
+        }
+    }
+
+    @Test
+    @Tag("comparison")
+    void failureThatNeedsLateTimersIsNoFind() {
+        EngineExecutionResults results = run(CountedSleepsTestCase.class, TWO, "embeddedcluster.explore.fail=none");
+
+        assertThat(summary(results)).contains("0 violations, 0 deadlines", "but not in the run that was to show it");
+    }
+
+    /** After an error, the application counts short sleeps for a minute. With long jumps, they would need four minutes. */
+    @EmbeddedRedis(cluster = false)
+    static class CountedSleepsTestCase {
+        @ExploreTest(except = {"answer", "close", "outage", "restart", "then"})
+        void test(RedisCluster redis) throws InterruptedException {
+            Instant deadline = Instant.now().plusSeconds(150);
+            try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
+                client.sadd("cart", "coat");
+            } catch (JedisException failed) {
+                for (int count = 0; count < 10_000; count++) {
+                    Thread.sleep(6);
+                    assertThat(Instant.now()).isBefore(deadline);
+                }
+                retrying(redis, client -> client.sadd("cart", "coat"));
+            }
         }
     }
 

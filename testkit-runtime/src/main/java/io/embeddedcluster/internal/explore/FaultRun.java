@@ -129,6 +129,7 @@ final class FaultRun extends Run {
         private final List<Fault> faults;
         private final Thread test = Thread.currentThread();
         private final TestThread watchdog;
+        private final CoarseClock clock;
         private final List<InstanceFailure> deaths = new ArrayList<>();
         private volatile List<StackTraceElement> heldAt = List.of();
 
@@ -140,6 +141,8 @@ final class FaultRun extends Run {
             senders = Senders.begin(world.moments(), baselines.first().counts());
             armed = planned.prepareFaults(world.moments());
             faults = armed.stream().map(ArmedFault::arm).toList();
+            // No find may depend on late timers.
+            clock = new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO);
             if (experiment == Experiment.HELD_TEST) {
                 SkippedTime.afterNextWait(test, this::holdTest);
             }
@@ -147,6 +150,16 @@ final class FaultRun extends Run {
                     world.members().get(0).engine(),
                     () -> world.moments().applications().stream().anyMatch(ApplicationEngine::hasLostProcess)
                             || elapsed().compareTo(longestTest()) > 0);
+        }
+
+        private Duration idleTimeAfterFaults() {
+            return armed.stream()
+                    .flatMap(fault -> fault.hit().stream())
+                    .flatMap(hit -> Stream.of(
+                            Duration.ofNanos(System.nanoTime() - hit.nanos()),
+                            world.moments().sinceProgress()))
+                    .min(Comparator.naturalOrder())
+                    .orElse(Duration.ZERO);
         }
 
         /** Runs on the thread of the test, in the middle of a wait of any library. So it must not throw an exception. */
@@ -184,7 +197,8 @@ final class FaultRun extends Run {
         @Override
         public void finish(Optional<Throwable> failure) throws Throwable {
             try (log;
-                    senders) {
+                    senders;
+                    clock) {
                 Optional<Thrown> ofTest = failure.map(this::thrownByTest);
                 Optional<Thrown> ofFaults = undoFaults();
                 if (ofTest.isEmpty() && ofFaults.isEmpty()) {

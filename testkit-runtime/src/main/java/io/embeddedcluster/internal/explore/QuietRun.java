@@ -169,8 +169,11 @@ public final class QuietRun extends Run {
 
     /** {@return the steps, topics and queues that still grow while the application is idle; null if the clock does not jump} */
     private static @Nullable Set<String> background(JoinedWorld world, StepLog log, Work atRest) {
-        if (!Rest.idle(IDLE, REAL_IDLE)) {
-            return null;
+        CoarseClock clock = new CoarseClock(world.moments()::sinceProgress);
+        try (clock) {
+            if (!Rest.idle(IDLE, REAL_IDLE)) {
+                return null;
+            }
         }
         Work later = Work.of(world, log, System.nanoTime());
         return Stream.concat(

@@ -34,6 +34,7 @@ public final class Leftovers {
             cpuNanos.put(id, threads.getThreadCpuTime(id));
         }
         cpuNanos.remove(Thread.currentThread().getId());
+        SkippedTime.timekeeper().map(Thread::getId).ifPresent(cpuNanos::remove);
         return cpuNanos.size() > MOST_THREADS
                 || cpuNanos.entrySet().stream()
                         .anyMatch(

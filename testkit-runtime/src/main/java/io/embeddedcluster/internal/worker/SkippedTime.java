@@ -50,6 +50,16 @@ public final class SkippedTime {
         call("afterNextWait", thread, task);
     }
 
+    /** Sets the least length of a jump. The agent asks before each jump, so the supplier must not wait or throw. */
+    public static void jumpAtLeast(LongSupplier nanos) {
+        call("jumpAtLeast", nanos);
+    }
+
+    /** {@return the thread that moves the clock} */
+    static Optional<Thread> timekeeper() {
+        return call("timekeeper").map(Thread.class::cast);
+    }
+
     /** Allows or forbids jumps of the clock. */
     static void allow(boolean jumps) {
         call("skip", jumps);
