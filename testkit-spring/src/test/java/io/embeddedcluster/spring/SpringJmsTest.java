@@ -2,6 +2,7 @@ package io.embeddedcluster.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.jms.JmsBroker;
 import io.embeddedcluster.jms.JmsCluster;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
@@ -82,7 +83,15 @@ class SpringJmsTest {
         @Test
         void applicationFindsTheOtherBroker(JmsCluster jms) {
             requireShips(jms, "a coat");
-            jms.active().kill();
+            // A call that begins while the client of Artemis handles the loss can wait for its whole callTimeout.
+            jms.await()
+                    .until(
+                            "the listener has committed",
+                            () -> jms.messages("orders").isEmpty());
+            ClusterNode former = jms.active();
+
+            former.kill();
+            assertThat(jms.active()).isNotEqualTo(former);
             requireShips(jms, "a hat");
         }
     }
