@@ -1,10 +1,15 @@
 package io.embeddedcluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.internal.agent.Agent;
+import java.io.File;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousChannelGroup;
@@ -55,6 +60,26 @@ enum Limit implements Scenario {
             assertThat(Duration.ofNanos(System.nanoTime() - beginNanos)).isGreaterThan(Duration.ofMinutes(59));
         } finally {
             Agent.jumpAtLeast(() -> 0);
+        }
+    }),
+    REFUSED_CONNECTION_OWES_NO_ANSWER(() -> {
+        SocketAddress closed;
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            closed = server.getLocalSocketAddress();
+        }
+        try (Selector selector = Selector.open();
+                SocketChannel client = SocketChannel.open()) {
+            client.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT);
+            assertThatThrownBy(() -> {
+                        client.connect(closed);
+                        selector.select();
+                        client.finishConnect();
+                    })
+                    .isInstanceOf(IOException.class);
+            // Only POSIX promises that a refused socket stays readable.
+            if (File.separatorChar == '/') {
+                TimeUnit.HOURS.sleep(1);
+            }
         }
     }),
     JUMPS_ARE_NO_REAL_TIME(() -> {

@@ -100,11 +100,18 @@ final class Endpoint {
     static boolean doesOtherProcessOweAnswer() {
         long nowNanos = System.nanoTime();
         for (Endpoint end : OPEN.values()) {
-            if (end.peer == null && (end.isAnswerDue || nowNanos - end.lastReadRealNanos < REST_OF_ANSWER_NANOS)) {
+            if (end.peer == null
+                    && ((end.isAnswerDue && !end.isRefused())
+                            || nowNanos - end.lastReadRealNanos < REST_OF_ANSWER_NANOS)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** The JDK closes the socket of a selector only at the next selection, and a client can sleep before this selection. */
+    private boolean isRefused() {
+        return writtenBytes.get() == 0 && hasInput(descriptor, JdkInternals.READABLE);
     }
 
     static boolean takeUseOfOtherProcess() {

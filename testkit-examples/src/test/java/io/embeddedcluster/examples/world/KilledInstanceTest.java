@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -66,29 +65,20 @@ class KilledInstanceTest {
     }
 
     @Test
-    void threadThatClosesItsOwnClientsEndsAfterCloseHasGivenUp(World world) {
+    void threadThatClosesItsOwnClientEndsAfterCloseHasReturned(World world) {
         Instance instance = world.application("streaming", 1, started -> {
-                    AtomicBoolean isClosing = new AtomicBoolean();
-                    CountDownLatch hasGivenUp = new CountDownLatch(1);
-                    Thread thread = new Thread(() -> {
-                        boolean unusedIsOpen = UninterruptibleWait.on(hasGivenUp, Duration.ofMinutes(1));
-                        // Each park stands for a client that waits for its servers.
-                        for (int client = 0; client < 6; client++) {
-                            while (!Thread.interrupted()) {
-                                LockSupport.park();
-                            }
-                        }
-                    });
-                    thread.start();
-                    return () -> {
-                        if (!isClosing.getAndSet(true)) {
-                            try {
-                                thread.join();
-                            } finally {
-                                hasGivenUp.countDown();
-                            }
-                        }
-                    };
+                    KafkaProducer<String, String> producer = Clients.producer(started.properties());
+                    new Thread(() -> {
+                                // Each round stands for a call that waits for the servers.
+                                for (int call = 0; call < 4; call++) {
+                                    while (!Thread.interrupted()) {
+                                        LockSupport.park();
+                                    }
+                                }
+                                producer.close(Duration.ZERO);
+                            })
+                            .start();
+                    return () -> {};
                 })
                 .instance(1);
 

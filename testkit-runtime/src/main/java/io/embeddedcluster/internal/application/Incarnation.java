@@ -27,8 +27,8 @@ final class Incarnation {
     /** Each client that waits for its servers can cost one call of {@code close()}. */
     private static final int MOST_CLOSE_CALLS = 5;
 
-    /** The idle threads of a pool outlast each interrupt. */
-    private static final Duration REMAINING_LIMIT = Duration.ofSeconds(1);
+    /** A client that no thread closes stays for ever. */
+    private static final Duration OWNERS_LIMIT = Duration.ofSeconds(1);
 
     private static final String CLOSE = "close";
 
@@ -171,27 +171,21 @@ final class Incarnation {
     boolean force() {
         long deadlineNanos = System.nanoTime() + FORCE_LIMIT.toNanos();
         CompletableFuture<?> first = close();
-        if (!interruptUntilDone(first, deadlineNanos)) {
-            return first.isDone();
-        }
-        boolean isCutShort = true;
+        boolean isCutShort = interruptUntilDone(first, deadlineNanos);
         for (int count = 1; isCutShort && count < MOST_CLOSE_CALLS && threads.hasThreadBeside(CLOSE); count++) {
             isCutShort = interruptUntilDone(callClose(), deadlineNanos);
         }
-        interruptRemainingThreads();
-        return true;
+        interruptOwnersOfClients();
+        return first.isDone();
     }
 
-    /** A thread can close its own clients after {@code close()} has given up on it, as in Kafka Streams. Each of these clients waits for its servers. */
-    private void interruptRemainingThreads() {
+    /** A thread can close its own clients after {@code close()} has returned, as in Kafka Streams. Each of these clients waits for its servers. */
+    private void interruptOwnersOfClients() {
         boolean unusedAreLeft = Polling.askEvery(
                 BETWEEN_INTERRUPTS,
-                threads.getName() + " has no thread",
-                REMAINING_LIMIT,
-                () -> {
-                    threads.interruptBeside(CLOSE);
-                    return threads.hasThreadBeside(CLOSE);
-                },
+                threads.getName() + " has closed its clients",
+                OWNERS_LIMIT,
+                () -> threads.hasIoThread() && threads.interruptBeside(CLOSE),
                 areLeft -> !areLeft);
     }
 

@@ -103,11 +103,21 @@ final class InstanceThreads extends ThreadGroup {
         return !ofTask.isEmpty();
     }
 
-    /** Interrupts the instance's own threads, except the threads of one task, and the threads that an interrupt only harms. */
-    void interruptBeside(String task) {
-        ownBeside(task)
-                .filter(thread -> SPINNING_AFTER_INTERRUPT.stream().noneMatch(thread.getName()::startsWith))
-                .forEach(Thread::interrupt);
+    /** Interrupts the instance's own threads, except the threads of one task, and the threads that an interrupt only harms. Returns whether it has found any. */
+    boolean interruptBeside(String task) {
+        List<Thread> found =
+                ownBeside(task).filter(thread -> !isIoThread(thread)).toList();
+        found.forEach(Thread::interrupt);
+        return !found.isEmpty();
+    }
+
+    /** {@return whether a client is open whose thread no interrupt can end} */
+    boolean hasIoThread() {
+        return own().anyMatch(InstanceThreads::isIoThread);
+    }
+
+    private static boolean isIoThread(Thread thread) {
+        return SPINNING_AFTER_INTERRUPT.stream().anyMatch(thread.getName()::startsWith);
     }
 
     /** {@return whether the instance has an own thread that does not run this task} */
