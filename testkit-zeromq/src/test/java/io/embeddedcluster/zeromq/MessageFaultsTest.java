@@ -189,7 +189,9 @@ class MessageFaultsTest extends LinkTestBase {
     void equalMessagesOfOneConnectionNeedOneEffectEach() {
         try (World world = World.of(link)) {
             Effects<String> switched = world.effects("switched");
-            connectWith("ON", "OFF", "ON");
+            // Without a cut, because equal messages during a fault can be repetitions.
+            sender.connect(link.endpoint());
+            send(sender, "ON", "OFF", "ON");
             switched.add(receive(receiver));
             switched.add(receive(receiver));
             String last = receive(receiver);
