@@ -541,6 +541,8 @@
               <rocketmq.client.logRoot>${project.build.directory}/client-logs</rocketmq.client.logRoot>
               <rocketmq.client.localOffsetStoreDir>${project.build.directory}/client-offsets</rocketmq.client.localOffsetStoreDir>
               <rocketmq.namesrv.domain>127.0.0.1</rocketmq.namesrv.domain>
+              <!-- Otherwise each exploration without a find would fill its minute. -->
+              <io.embeddedcluster.internal.explore.plan>true</io.embeddedcluster.internal.explore.plan>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <properties>

@@ -1,11 +1,16 @@
 package io.embeddedcluster.spring;
 
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.World;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -48,16 +53,27 @@ final class WorldCustomizer implements ContextCustomizer {
                 .orElseGet(NEXT_SEED::get));
         NEXT_SEED.remove();
         systems.forEach(system -> system.registerCluster(context, configuration, seed));
-        ClusterBeans.register(
-                context,
-                World.class,
-                () -> new JoinedWorld(
-                        systems.stream()
-                                .<RunningCluster>map(
-                                        system -> system.stored(context).cluster())
-                                .toList(),
-                        List.of()));
+        ClusterBeans.register(context, World.class, () -> startWorld(context));
         systems.forEach(system -> system.registerBeans(context));
+    }
+
+    /** No bean of the application exists yet, so a fault can still hit the start. */
+    private World startWorld(ConfigurableApplicationContext context) {
+        JoinedWorld world = new JoinedWorld(
+                systems.stream()
+                        .<RunningCluster>map(system -> system.stored(context).cluster())
+                        .toList(),
+                List.of());
+        Optional.ofNullable(context.getEnvironment().getProperty(SetUp.FAULT_OF_CONTEXT))
+                .map(ArmedFault.Aim::parse)
+                .ifPresent(aim -> {
+                    HostedApplication.leave();
+                    Fault unusedFault =
+                            world.faults().at(aim.moment()).onCall(aim.call()).inject(aim.fault());
+                });
+        SetUp.offer(SetUp.Place.CONTEXT, () -> world);
+        world.moments().announceStart(Optional.empty());
+        return world;
     }
 
     private List<ClusterSpec<?>> specs() {

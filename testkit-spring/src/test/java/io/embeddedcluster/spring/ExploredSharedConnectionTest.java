@@ -34,7 +34,7 @@ import org.springframework.context.annotation.Import;
 class ExploredSharedConnectionTest {
     private static final List<String> DEPOSITS = List.of("first", "second", "third");
 
-    private static String summary(Class<?> testCase) {
+    static String summary(Class<?> testCase) {
         return EngineTestKit.engine("junit-jupiter")
                 .configurationParameter("embeddedcluster.explore.fail", "none")
                 .selectors(selectClass(ExplorationFiles.forget(testCase)))

@@ -271,14 +271,13 @@ public abstract class SystemContract<C extends RunningCluster> {
             }
             MomentCounts counts = counter.counts();
             MomentCounts.Moment append = counts.sharedWith(counts).stream()
-                    .filter(moment ->
-                            moment.role() != RequestRole.READS && (hasServers() || moment.role() == RequestRole.SENDS))
+                    .filter(moment -> moment.role().isWork()
+                            && moment.role() != RequestRole.READS
+                            && (hasServers() || moment.role() == RequestRole.SENDS))
                     .findFirst()
                     .orElseThrow();
 
-            assertThat(append.faultTypes())
-                    .map(MomentCounts.Option::name)
-                    .contains("lose-answer", "lose-request", hasServers() ? "restart-server" : "outage");
+            assertThat(append.faultTypes()).map(MomentCounts.Option::name).containsAll(demandedFaults(cluster));
             for (MomentCounts.Option faultType : append.faultTypes()) {
                 try (Fault fault = world.faults().at(append.name()).inject(faultType.name())) {
                     cluster.await().until(faultType.name() + " has fired", () -> {
@@ -294,6 +293,22 @@ public abstract class SystemContract<C extends RunningCluster> {
             }
             assertThat(world.check().isValid()).isTrue();
         }
+    }
+
+    private List<String> demandedFaults(C cluster) {
+        List<String> names = new ArrayList<>(List.of("lose-answer", "lose-request", "outage", "long-outage"));
+        if (hasServers()) {
+            names.addAll(List.of(
+                    "restart-server",
+                    "restart-server-before",
+                    "outage-of-client",
+                    "outage-of-answers",
+                    "late-request"));
+        }
+        if (hasServers() && cluster.nodes().size() > 1) {
+            names.add("restart-server-late");
+        }
+        return names;
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.agent;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -25,6 +26,7 @@ public final class Agent {
                 Set.of(),
                 Map.of());
         JdkInternals.link();
+        StoppedWaits.clear();
         Waiter.register(Thread.currentThread());
         TIMEKEEPER.start();
         new Rewriter(TIMEKEEPER).install(jvm);
@@ -56,6 +58,21 @@ public final class Agent {
         if (waiter != null) {
             waiter.afterWait = task;
         }
+    }
+
+    /** {@return when the last wait of the present thread has begun} */
+    public static long waitBeginNanos() {
+        return Objects.requireNonNull(Waiter.of(Thread.currentThread())).waitBeginNanos;
+    }
+
+    /** Hides some time from these classes, on the present thread. */
+    public static void hideTime(Set<String> classes, long nanos) {
+        StoppedWaits.add(classes, nanos);
+    }
+
+    /** Lets all classes read the same time again. */
+    public static void showAllTime() {
+        StoppedWaits.clear();
     }
 
     /** {@return {@link System#nanoTime} without the jumps} */

@@ -12,17 +12,22 @@ public final class SkippingClock {
 
     /** Replaces {@link System#nanoTime}. */
     public static long nanoTime() {
+        return commonNanos() - StoppedWaits.lagNanos();
+    }
+
+    /** {@return {@link #nanoTime} without the {@link StoppedWaits}} */
+    static long commonNanos() {
         return System.nanoTime() + skippedMillis * NANOS_PER_MILLI;
     }
 
     /** Replaces {@link System#currentTimeMillis}. */
     public static long currentTimeMillis() {
-        return System.currentTimeMillis() + skippedMillis;
+        return System.currentTimeMillis() + skippedMillis - StoppedWaits.lagNanos() / NANOS_PER_MILLI;
     }
 
     /** Corrects the reading from which {@code java.time} makes an instant. With -1, the JVM asks for another reading. */
     public static long adjust(long nanos) {
-        return nanos == -1 ? nanos : nanos + skippedMillis * NANOS_PER_MILLI;
+        return nanos == -1 ? nanos : nanos + skippedMillis * NANOS_PER_MILLI - StoppedWaits.lagNanos();
     }
 
     static long skippedMillis() {

@@ -57,14 +57,14 @@ public final class ThreadHooks {
             Thread.sleep(millis, nanos);
             return;
         }
-        long beginNanos = SkippingClock.nanoTime();
+        long beginNanos = SkippingClock.commonNanos();
         long timeoutNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Long.MAX_VALUE - MOST_NANOS) + nanos;
         Object own = new Object();
         try {
             synchronized (own) {
                 for (long rest = timeoutNanos;
                         rest > 0;
-                        rest = timeoutNanos - (SkippingClock.nanoTime() - beginNanos)) {
+                        rest = timeoutNanos - (SkippingClock.commonNanos() - beginNanos)) {
                     waitOn(own, (rest - 1) / SkippingClock.NANOS_PER_MILLI + 1);
                 }
             }

@@ -17,7 +17,7 @@ abstract sealed class Wait {
     private static final long LONGEST_NANOS = TimeUnit.DAYS.toNanos(365);
 
     private final long skippedMillis = SkippingClock.skippedMillis();
-    private final long beginNanos = SkippingClock.nanoTime();
+    final long beginNanos = SkippingClock.commonNanos();
     private final long timeoutNanos;
 
     private Wait(long timeoutNanos) {

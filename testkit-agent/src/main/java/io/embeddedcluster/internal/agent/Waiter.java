@@ -26,6 +26,9 @@ final class Waiter {
     /** The timeout of the next selection. */
     long selectNanos;
 
+    /** When the last wait has begun. Only the thread itself uses this field. */
+    long waitBeginNanos;
+
     volatile @Nullable Runnable afterWait;
 
     private volatile @Nullable Wait wait;
@@ -80,6 +83,7 @@ final class Waiter {
 
     void begin(Wait next) {
         lastWaitNumber = WAIT_COUNT.incrementAndGet();
+        waitBeginNanos = next.beginNanos;
         wait = next;
         Thread waiting = observer;
         if (waiting != null) {

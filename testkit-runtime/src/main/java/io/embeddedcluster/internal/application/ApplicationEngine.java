@@ -43,6 +43,7 @@ public final class ApplicationEngine extends LiveEngine {
     private final List<InstanceControl> instances = new CopyOnWriteArrayList<>();
     private final List<Thread> background = new CopyOnWriteArrayList<>();
     private final List<InstanceFailure> unreportedDeaths = new CopyOnWriteArrayList<>();
+    private volatile Optional<StartWatcher> startWatcher = Optional.empty();
 
     /**
      * Begins without instances.
@@ -123,8 +124,31 @@ public final class ApplicationEngine extends LiveEngine {
                 .findFirst();
     }
 
+    /**
+     * Kills an instance, and lets the servers keep its sessions and locks for a while.
+     *
+     * @param wait runs on another thread
+     * @return done when the wait has ended, and the servers have given the dead start up
+     */
+    public static CompletableFuture<?> killUnnoticed(Instance instance, Runnable wait) {
+        return ((InstanceHandle) instance).killUnnoticed(wait);
+    }
+
+    /** Shows a watcher each later start of an instance. */
+    public void watchStarts(StartWatcher watcher) {
+        startWatcher = Optional.of(watcher);
+    }
+
+    /** As {@link StartWatcher#awaitFaultsSince}. */
+    boolean awaitFaultsSince(long nanos) {
+        return startWatcher.filter(watcher -> watcher.awaitFaultsSince(nanos)).isPresent();
+    }
+
     InstanceFactory factory() {
-        return factory;
+        return instance -> {
+            startWatcher.ifPresent(watcher -> watcher.starts(instance));
+            return factory.start(instance);
+        };
     }
 
     Callers callers() {

@@ -89,9 +89,23 @@ final class InstanceControl implements NodeControl {
         return slot.isPaused();
     }
 
-    /** A fault can kill the instance while its factory runs, so this method waits without the lock. */
+    /** Production repeats a start that has failed with an error. So does this method, if a fault was aimed at the start. */
     @Override
     public void start() {
+        long beginNanos = System.nanoTime();
+        try {
+            startOnce();
+            boolean unusedWasDisturbed = engine.awaitFaultsSince(beginNanos);
+        } catch (InstanceFailure failure) {
+            if (!engine.awaitFaultsSince(beginNanos)) {
+                throw failure;
+            }
+            start();
+        }
+    }
+
+    /** A fault can kill the instance while its factory runs, so this method waits without the lock. */
+    private void startOnce() {
         if (engine.servers().stream().anyMatch(member -> !member.adapter().hasServers())) {
             Polling.await(
                     name() + " has released its ports",
@@ -171,12 +185,25 @@ final class InstanceControl implements NodeControl {
 
     @Override
     public synchronized void kill() {
+        engine.callers().expire(die());
+    }
+
+    synchronized CompletableFuture<?> killUnnoticed(Runnable wait) {
+        Incarnation last = die();
+        return CompletableFuture.runAsync(
+                () -> {
+                    wait.run();
+                    engine.callers().expire(last);
+                },
+                task -> engine.inBackground(name(), task));
+    }
+
+    private Incarnation die() {
         if (slot.isRunning()) {
             incarnation().die();
         } // first, so that no thread reacts to the end of its connections
         slot.kill();
-        Incarnation last = retire();
-        engine.callers().expire(last);
+        return retire();
     }
 
     /** Stops the effects of the last start, and ends its threads in the background. */

@@ -6,6 +6,7 @@ import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Instance;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -13,11 +14,13 @@ import java.util.function.Supplier;
 final class InstanceHandle extends NodeHandle implements Instance {
 
     private final ApplicationEngine engine;
+    private final InstanceControl instance;
     private final Supplier<Incarnation> incarnation;
 
     InstanceHandle(ApplicationEngine engine, InstanceControl control, Supplier<Incarnation> incarnation) {
         super(engine, control);
         this.engine = engine;
+        this.instance = control;
         this.incarnation = incarnation;
     }
 
@@ -43,5 +46,9 @@ final class InstanceHandle extends NodeHandle implements Instance {
             engine.log().announce(name, Optional.of(this), FaultType.Side.AFTER);
             gate.awaitOpen();
         };
+    }
+
+    CompletableFuture<?> killUnnoticed(Runnable wait) {
+        return instance.killUnnoticed(wait);
     }
 }

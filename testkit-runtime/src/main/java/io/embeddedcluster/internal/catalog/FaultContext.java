@@ -1,9 +1,11 @@
 package io.embeddedcluster.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** One occurrence of a moment, as the action of a {@link FaultType} sees it. Each wait ends at once if the test has ended. Threading: the action's thread. */
@@ -24,8 +26,29 @@ public interface FaultContext {
     /** Says whether the fault has found something to act on, such as a member of a group. Otherwise the case has no result. */
     void reportTarget(boolean isFound);
 
-    /** Waits for some time. */
+    /** Waits for some time. In a worker, a long sleep fails if the clock does not jump. */
     void sleep(Duration time);
+
+    /** Lets the moment go on under some faults, and closes the faults after some time. */
+    default void keep(List<Fault> faults, Duration time) {
+        try {
+            release();
+            sleep(time);
+        } finally {
+            faults.forEach(Fault::close);
+        }
+    }
+
+    /** Kills a node, lets the moment go on, and starts the node after some time. */
+    default void keepDown(ClusterNode node, Duration time) {
+        node.kill();
+        try {
+            release();
+            sleep(time);
+        } finally {
+            node.start();
+        }
+    }
 
     /** As {@link #sleep}, but ends early if the server reports that the connection of the held response has ended. */
     void sleepWhileConnected(Duration time);

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One thing that production can do to an application. An exploration aims it at a moment, and a schedule draws a subject for it.
@@ -38,6 +40,12 @@ public record FaultType(
     /** Stands for the name of the request if the moment is an effect of the application. */
     public static final String EFFECT = "EFFECT";
 
+    /** The same if an instance or an application context is about to start. */
+    public static final String START = "START";
+
+    /** The same if a client has been silent for some time. */
+    public static final String IDLE = "IDLE_TIME";
+
     /** When the fault comes. */
     public enum Side {
         /** The server has not seen the request yet, or the effect has not happened yet. */
@@ -62,6 +70,14 @@ public record FaultType(
         NEEDS_NO_RECONNECT,
         /** The first occurrence shows as much as a later one, and it comes however the client batches its messages. So it is tried first. */
         SUITS_FIRST_CALL,
+        /** The fault can also come while a client starts. */
+        SUITS_START,
+        /** The fault can also come while a client is idle. */
+        SUITS_IDLE_TIME,
+        /** The fault outlasts the waits of a test. So an exploration needs skipped time for it, and stops the clock of these waits. */
+        LASTS_LONG,
+        /** No client can work during this long fault, so an exploration also holds the thread of the test. */
+        HOLDS_TEST,
         /** No plan has this fault. It replaces a longer fault that has used up the wait of a test. */
         ONLY_IN_DOUBT,
         /** The fault has no moment. */
@@ -132,9 +148,15 @@ public record FaultType(
         return new FaultType(name, side, rank, story, apis, requests, verdict, Optional.of(steps), traits, draw);
     }
 
-    /** {@return this fault with these traits} */
-    public FaultType with(Trait... all) {
-        return new FaultType(name, side, rank, story, apis, requests, verdict, action, Set.of(all), draw);
+    /** {@return this fault with further traits} */
+    public FaultType with(Trait... further) {
+        Set<Trait> all = Stream.concat(traits.stream(), Stream.of(further)).collect(Collectors.toUnmodifiableSet());
+        return new FaultType(name, side, rank, story, apis, requests, verdict, action, all, draw);
+    }
+
+    /** {@return whether the fault has this trait} */
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
     }
 
     /** {@return this fault with a {@link Draw}} */

@@ -88,6 +88,11 @@ public class SystemAdapter {
         return RequestRole.WRITES;
     }
 
+    /** {@return whether a request without a role prepares the work of a client, as a join or a declaration does} Threading: any thread. */
+    public boolean startsClient(String api) {
+        return false;
+    }
+
     /** {@return the beginnings of the names of the client classes with which a test reads or writes} Threading: any thread. */
     public List<String> clientPackages() {
         return List.of();

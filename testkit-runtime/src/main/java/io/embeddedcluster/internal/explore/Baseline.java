@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a run without faults.
  *
+ * @param countsOfSetUp the moments before the test method; null if the run has not watched this time
  * @param longestGap without progress
  * @param time of the test method, on the clock of its JVM
  * @param sources for each list of effects, a topic or queue whose messages have all had their effects there
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Baseline(
         MomentCounts counts,
+        @Nullable MomentCounts countsOfSetUp,
         Duration longestGap,
         Duration time,
         Map<String, String> sources,

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import java.io.Serializable;
 import java.time.Duration;
@@ -14,6 +15,19 @@ record Baselines(Baseline first, Baseline second) implements Serializable {
 
     List<MomentCounts.Moment> moments() {
         return first.counts().sharedWith(second.counts());
+    }
+
+    /** {@return the moments at which the application starts before the test method} Other requests of this time prepare the data of the test. */
+    List<MomentCounts.Moment> momentsOfSetUp() {
+        return first.countsOfSetUp() == null || second.countsOfSetUp() == null
+                ? List.of()
+                : first.countsOfSetUp().sharedWith(second.countsOfSetUp()).stream()
+                        .filter(moment -> moment.role() == RequestRole.STARTS)
+                        .toList();
+    }
+
+    boolean hasMoment(String name) {
+        return both().anyMatch(run -> run.counts().has(name));
     }
 
     /** A slow start of one run must not count. */
@@ -48,13 +62,16 @@ record Baselines(Baseline first, Baseline second) implements Serializable {
     }
 
     /** {@return the kinds of faults that the test gives no chance, each with its reason} */
-    List<String> untriedKinds() {
-        return Stream.concat(
+    List<String> untriedKinds(boolean skipsTime) {
+        return Stream.of(
                         Stream.of("kills and pauses of the application, because " + second.withoutKills())
                                 .filter(any -> !second.withoutKills().isEmpty()),
                         second.unusedLinks().stream()
                                 .filter(first.unusedLinks()::contains)
-                                .map(link -> "the link " + link + ", because no client has used it"))
+                                .map(link -> "the link " + link + ", because no client has used it"),
+                        Stream.of("long faults and faults at a start, because the cases run in real time")
+                                .filter(any -> !skipsTime))
+                .flatMap(some -> some)
                 .toList();
     }
 

@@ -16,11 +16,18 @@ import java.util.stream.Collectors;
 /**
  * The faults of one run.
  *
- * @param position which occurrence of the moment gets the first fault: {@code middle}, {@code first} or {@code last}
- * @param aims one fault, or two faults at the same moment
+ * @param position which occurrence of the moment gets the first fault: {@code middle}, {@code first}, {@code last} or {@link #OTHER}
+ * @param aims one or two faults
  * @param delay zero, unless the case only delays its request
+ * @param isInSetUp whether the fault waits for its moment already before the test method
  */
-record Case(String position, List<ArmedFault.Aim> aims, Duration delay) implements Serializable {
+record Case(String position, List<ArmedFault.Aim> aims, Duration delay, boolean isInSetUp) implements Serializable {
+
+    /** The position of a call that only its number names. */
+    static final String OTHER = "other";
+
+    /** Follows the name of a case in the name of each case that adds a later fault. */
+    static final String THEN = ", then ";
 
     private static final Map<Experiment, Map<String, String>> VARIANTS = Map.of(
             Experiment.UNSERVED,
@@ -32,7 +39,19 @@ record Case(String position, List<ArmedFault.Aim> aims, Duration delay) implemen
     private static final Duration LONGEST_DELAY = Duration.ofMillis(1_500);
 
     Case(String position, List<ArmedFault.Aim> aims) {
-        this(position, aims, Duration.ZERO);
+        this(position, aims, Duration.ZERO, false);
+    }
+
+    Case inSetUp() {
+        return new Case(position, aims, delay, true);
+    }
+
+    Case then(ArmedFault.Aim second) {
+        return new Case(position, List.of(aims.get(0), second));
+    }
+
+    ArmedFault.Aim lastAim() {
+        return aims.get(aims.size() - 1);
     }
 
     List<ArmedFault> prepareFaults(Moments moments) {
@@ -63,7 +82,9 @@ record Case(String position, List<ArmedFault.Aim> aims, Duration delay) implemen
                         aims.stream()
                                 .map(aim -> new ArmedFault.Aim(
                                         aim.moment(), aim.call(), others.getOrDefault(aim.fault(), "")))
-                                .toList()));
+                                .toList(),
+                        delay,
+                        isInSetUp));
     }
 
     /** {@return the case that an experiment runs} The fault has delayed its call at most until the failure. */
@@ -75,11 +96,18 @@ record Case(String position, List<ArmedFault.Aim> aims, Duration delay) implemen
         return new Case(
                 position,
                 List.of(new ArmedFault.Aim(moment(), aims.get(0).call(), "late-request")),
-                Collections.min(List.of(sinceFault, LONGEST_DELAY)));
+                Collections.min(List.of(sinceFault, LONGEST_DELAY)),
+                isInSetUp);
     }
 
     /** {@return a name that does not depend on how often the moment has come} */
     String name() {
-        return faults() + " at the " + position + " " + moment();
+        ArmedFault.Aim first = aims.get(0);
+        String place =
+                (position.equals(OTHER) ? " at call " + first.call() + " of " : " at the " + position + " ") + moment();
+        return lastAim().moment().equals(moment()) && lastAim().call() <= first.call() + 1
+                ? faults() + place
+                : first.fault() + place + THEN + lastAim().fault() + " at a later "
+                        + lastAim().moment();
     }
 }

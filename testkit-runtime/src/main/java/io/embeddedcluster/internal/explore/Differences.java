@@ -204,15 +204,27 @@ record Differences(Baselines baselines, Work work, Traces traces) {
 
     /** {@return the topics and queues that get messages only in this run} If names differ between two runs anyway, a new name says nothing. */
     List<String> newDestinations() {
+        return namesOfNewDestinations()
+                .map(name -> work.messages().containsKey(name)
+                        ? ofMessages(name, work.messagesOf(name).storedCount(), 0)
+                        : ofSteps(work, work.stepsOf(name), 0))
+                .toList();
+    }
+
+    /** {@return whether a client has got messages from each of the {@link #newDestinations}} */
+    boolean hasReadNewDestinations() {
+        return namesOfNewDestinations()
+                .allMatch(name -> work.steps().values().stream()
+                        .anyMatch(
+                                steps -> (steps.role() == RequestRole.RECEIVES || steps.role() == RequestRole.DELIVERS)
+                                        && steps.kind().endsWith(" of " + name)));
+    }
+
+    private Stream<String> namesOfNewDestinations() {
         Set<String> usual = destinations(baselines.first().atRest());
         return !usual.equals(destinations(baselines.second().atRest()))
-                ? List.of()
-                : destinations(work).stream()
-                        .filter(name -> !usual.contains(name) && !baselines.isBackground(name))
-                        .map(name -> work.messages().containsKey(name)
-                                ? ofMessages(name, work.messagesOf(name).storedCount(), 0)
-                                : ofSteps(work, work.stepsOf(name), 0))
-                        .toList();
+                ? Stream.empty()
+                : destinations(work).stream().filter(name -> !usual.contains(name) && !baselines.isBackground(name));
     }
 
     private static Set<String> destinations(Work some) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * The results in the file of the last exploration of a test. They decide the order of the cases, so that each build gets further. A result of this file
@@ -26,7 +27,7 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
     public static final EarlierResults NONE = new EarlierResults(Map.of(), Optional.empty());
 
     /** The most promising cases come first with each seed. */
-    private static final int FIXED_CASES = 8;
+    static final int FIXED_CASES = 8;
 
     private static final Set<Result> SUSPICIOUS =
             Set.of(Result.VIOLATION, Result.DEADLINE, Result.NOT_REPEATED, Result.NOT_IN_REAL_TIME);
@@ -78,15 +79,24 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
         for (int index = 0; index < plan.size(); index++) {
             places.put(plan.get(index), index < FIXED_CASES ? index - FIXED_CASES : index * random.nextDouble());
         }
+        Set<Case> suspicious = plan.stream().filter(this::wasSuspicious).collect(Collectors.toSet());
         return plan.stream()
-                .sorted(Comparator.comparing((Case planned) -> !wasSuspicious(planned))
-                        .thenComparingInt(planned -> triedAgo(planned) == 0 ? Integer.MIN_VALUE : -triedAgo(planned))
+                .sorted(Comparator.comparing((Case planned) -> !suspicious.contains(planned))
+                        .thenComparingInt(this::turnOf)
                         .thenComparingDouble(planned -> places.getOrDefault(planned, 0.0)))
                 .toList();
     }
 
-    private boolean wasSuspicious(Case planned) {
-        Summary.Row row = rows.get(planned.name());
-        return row != null && SUSPICIOUS.contains(row.result());
+    /** {@return a number that is lowest for the cases that were never tried, and then for the oldest results} */
+    int turnOf(Case planned) {
+        return triedAgo(planned) == 0 ? Integer.MIN_VALUE : -triedAgo(planned);
+    }
+
+    /** A search learns a pair of faults only from the run of its first fault, so this case is suspicious too. */
+    boolean wasSuspicious(Case planned) {
+        return rows.values().stream()
+                .filter(row -> SUSPICIOUS.contains(row.result()))
+                .anyMatch(
+                        row -> row.name().equals(planned.name()) || row.name().startsWith(planned.name() + Case.THEN));
     }
 }

@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.MomentCounter;
-import io.embeddedcluster.internal.moment.MomentCounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -59,27 +58,39 @@ public record Exploration(
                     + MomentCounter.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
         }
         Plan.requireOwnAddresses(baselines);
-        List<MomentCounts.Moment> moments = baselines.moments();
-        List<Case> all = Plan.of(moments, spec.except());
-        List<Case> plan = ofShard(all).stream()
-                .filter(planned -> spec.exceptAnywhere().stream().noneMatch(name -> Plan.isNamed(planned, name)))
-                .toList();
-        List<Case> spared = ofShard(Plan.spared(moments));
-        progress.accept("Exploring " + spec.test() + ": " + plan.size() + " cases, "
+        boolean skipsTime = calibrated.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME;
+        Plan whole = Plan.of(baselines, spec.except(), skipsTime);
+        Plan plan = new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further())
+                .only(planned -> spec.shard().has(planned) && isWanted(planned));
+        progress.accept("Exploring " + spec.test() + ": " + plan.cases().size() + " cases, "
                 + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
-
-        Search search = new Search(this, calibrated.way(), baselines, runs, beginNanos);
-        search.run(earlier.order(plan, runs.seed()));
-
-        List<Summary.Row> rows = Stream.concat(
-                        plan.stream().map(planned -> earlier.row(planned, search.result(planned))),
-                        spared.stream().map(planned -> earlier.row(planned, CaseResult.of(Result.SPARED, ""))))
+        Agenda agenda = new Agenda(
+                plan,
+                earlier,
+                runs.seed(),
+                second -> (skipsTime || !second.needsSkippedTime())
+                        && (second.isOnErrorPath() || !spec.endsWithPlan())
+                        && isWanted(new Case(Case.OTHER, List.of(second.aim()))));
+        Search search = new Search(this, agenda, calibrated.way(), baselines, runs, beginNanos);
+        search.run();
+        List<Summary.Row> rows = Stream.of(
+                        plan.cases().stream().map(planned -> earlier.row(planned, search.result(planned))),
+                        agenda.beyondPlan().stream()
+                                .map(further -> earlier.row(further, search.result(further)))
+                                .filter(row -> row.result() != Result.NOT_TRIED || row.triedAgo() > 0),
+                        Plan.spared(baselines.moments()).stream()
+                                .filter(spec.shard()::has)
+                                .map(planned -> earlier.row(planned, CaseResult.of(Result.SPARED, ""))))
+                .flatMap(some -> some)
                 .toList();
         List<String> remarks = Stream.of(
                         calibrated.remark().stream(),
                         workers.stream().flatMap(given -> given.remark().stream()),
                         search.remarks().stream(),
-                        idleExceptions(all).stream(),
+                        Stream.of("Beyond its plan, this exploration has left " + agenda.furtherCount()
+                                        + " cases untried.")
+                                .filter(any -> agenda.furtherCount() > 0),
+                        idleExceptions(whole.all().toList()).stream(),
                         earlier.damage().stream())
                 .flatMap(some -> some)
                 .toList();
@@ -93,7 +104,7 @@ public record Exploration(
                         rows,
                         "",
                         remarks,
-                        baselines.untriedKinds(),
+                        baselines.untriedKinds(skipsTime),
                         false),
                 calibrated.second().page(),
                 search.failuresOfWorkers(),
@@ -109,7 +120,8 @@ public record Exploration(
                 .filter(any -> !idle.isEmpty());
     }
 
-    private List<Case> ofShard(List<Case> cases) {
-        return cases.stream().filter(spec.shard()::has).toList();
+    private boolean isWanted(Case planned) {
+        return Stream.concat(spec.except().stream(), spec.exceptAnywhere().stream())
+                .noneMatch(name -> Plan.isNamed(planned, name));
     }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param exceptAnywhere the same for all tests of a build, so one test need not have these faults and moments
  * @param parallelism how many cases can run at the same time outside of workers, or {@link #CALIBRATED}
  * @param endsAtFirstFind for the demo and the corpus
+ * @param endsWithPlan whether the search leaves out the cases for the time that is left
  */
 public record ExplorationSpec(
         String test,
@@ -26,6 +27,7 @@ public record ExplorationSpec(
         Shard shard,
         int parallelism,
         boolean endsAtFirstFind,
+        boolean endsWithPlan,
         Failures failures,
         AcceptedFinds accepted) {
 
@@ -43,6 +45,12 @@ public record ExplorationSpec(
 
     /** The key with which the testkit's own tests ask for {@link #endsAtFirstFind}. It is no setting of users. */
     public static final String FIRST_FIND = "io.embeddedcluster.internal.explore.first";
+
+    /** The system property with which the testkit's own build asks for {@link #endsWithPlan}. */
+    private static final String ONLY_PLAN = "io.embeddedcluster.internal.explore.plan";
+
+    /** The key with which one of its tests takes this back. */
+    public static final String BEYOND_PLAN = "io.embeddedcluster.internal.explore.further";
 
     /** The parallelism with which the testkit tries whether runs can overlap. */
     public static final int CALIBRATED = 0;
@@ -62,6 +70,7 @@ public record ExplorationSpec(
                 Shard.WHOLE,
                 1,
                 endsAtFirstFind,
+                true,
                 Failures.DEFAULT,
                 AcceptedFinds.NONE);
     }
@@ -88,6 +97,7 @@ public record ExplorationSpec(
                 settings.apply(SHARD).map(Shard::parse).orElse(Shard.WHOLE),
                 parallelism,
                 settings.apply(FIRST_FIND).isPresent(),
+                Boolean.getBoolean(ONLY_PLAN) && settings.apply(BEYOND_PLAN).isEmpty(),
                 settings.apply(FAIL).map(Failures::parse).orElse(Failures.DEFAULT),
                 accepted);
     }

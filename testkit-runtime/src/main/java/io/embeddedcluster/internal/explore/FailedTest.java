@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.application.InstanceFailure;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.DeadlineException;
@@ -81,9 +82,22 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(Fact.CALL_GIVEN_UP, hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit)));
         facts.put(Fact.CALL_DELAYED, hits().allMatch(Hit::delaysCall));
         facts.put(Fact.WORK_MISSING, !missingWork.isEmpty() || (mayBeClosed && hasBacklog));
-        facts.put(Fact.DIVERTED, !differences.newDestinations().isEmpty() && !differences.hasLoss() && !hasBacklog);
+        facts.put(
+                Fact.DIVERTED,
+                !differences.newDestinations().isEmpty()
+                        && !differences.hasLoss()
+                        && !hasBacklog
+                        && !hasComeBack(missingWork));
+        facts.put(
+                Fact.ONLY_START_HIT,
+                hits().allMatch(hit ->
+                                hit.isAtStart() && hit.occurrence().instance().isPresent())
+                        && !times.stall().isZero());
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
-        facts.put(Fact.RESUMED, times.stall().compareTo(times.sinceRecovery()) < 0);
+        facts.put(Fact.RESUMED, times.hasResumed());
+        facts.put(
+                Fact.LOUD_START,
+                hits().anyMatch(Hit::isAtStart) && (source == Source.DEAD_INSTANCE || cameOutOfStart()));
         facts.put(Fact.MAY_BE_CLOSED, mayBeClosed);
         facts.put(
                 Fact.WORKS_ON_ITS_OWN,
@@ -147,9 +161,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
      * ends with the exception of a client itself, the time has passed in a call, and not in a wait.
      */
     private boolean cameOutOfOwnCall() {
-        List<String> packages = trial.world().members().stream()
-                .flatMap(member -> member.adapter().libraryPackages().stream())
-                .toList();
+        List<String> packages = trial.world().moments().libraryPackages();
         Predicate<Throwable> isOfOwnCall = each -> TestStack.cameOutOfOwnCall(each, trial::isClassOfTest, packages);
         return source == Source.TEST
                 && (hasWaited()
@@ -157,6 +169,26 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                                 || packages.stream()
                                         .anyMatch(exception.getClass().getName()::startsWith)
                         : Causes.of(exception).anyMatch(isOfOwnCall));
+    }
+
+    /** A retry topic is a detour, and no end. Only if no server has served the failed call, complete work shows that the message has come back. */
+    private boolean hasComeBack(List<String> missingWork) {
+        return missingWork.isEmpty()
+                && differences.hasReadNewDestinations()
+                && hits().allMatch(hit -> hit.failsCall()
+                        && !hit.withholdsAnswerToWrite()
+                        && hit.occurrence().role() != RequestRole.READS);
+    }
+
+    /** A start can pass the error of a client on to the test long after its fault. */
+    private boolean cameOutOfStart() {
+        List<String> packages = trial.world().moments().libraryPackages();
+        return Causes.of(exception)
+                .anyMatch(cause -> cause instanceof InstanceFailure
+                        || Stream.concat(
+                                        Stream.of(cause.getClass().getName()),
+                                        Stream.of(cause.getStackTrace()).map(StackTraceElement::getClassName))
+                                .anyMatch(name -> packages.stream().anyMatch(name::startsWith)));
     }
 
     /** {@return a text that is equal for two failures only if they leave the same work undone, after faults of the same part of the world} */

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +20,15 @@ import java.util.stream.Stream;
  * @param nanos when the test has failed, as {@link System#nanoTime} has it
  * @param fired the faults that have come, oldest first
  * @param reconnectPause of the usual clients
+ * @param releaseNanos as in {@link HeldTest}
  */
-record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines baselines, Duration reconnectPause) {
+record FailureTimes(
+        long nanos,
+        List<ArmedFault> fired,
+        StepLog log,
+        Baselines baselines,
+        Duration reconnectPause,
+        OptionalLong releaseNanos) {
 
     /** An error of a fault reaches a test sooner than this, even if a client first runs into its timeout of two seconds. */
     static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
@@ -46,7 +54,12 @@ record FailureTimes(long nanos, List<ArmedFault> fired, StepLog log, Baselines b
     }
 
     Duration stall() {
-        return Collections.min(List.of(sinceRecovery(), sinceProgress()));
+        Duration waited = releaseNanos.isPresent() ? until(releaseNanos.getAsLong()) : sinceRecovery();
+        return Collections.min(List.of(sinceRecovery(), sinceProgress(), waited));
+    }
+
+    boolean hasResumed() {
+        return sinceProgress().compareTo(sinceRecovery()) < 0;
     }
 
     /** A step is progress if it brings the run nearer to a run without faults. So a heartbeat or a loop soon stops to count. */

@@ -4,7 +4,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceFailure;
-import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.explore.judge.Experiment;
 import io.embeddedcluster.internal.explore.judge.Failure;
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
@@ -13,9 +13,9 @@ import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.judge.Observation.Faults;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.LaterMoments;
 import io.embeddedcluster.internal.moment.Senders;
 import io.embeddedcluster.internal.moment.StepLog;
-import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
@@ -45,6 +45,10 @@ final class FaultRun extends Run {
     private final Baselines baselines;
     private final @Nullable Experiment experiment;
     private final @Nullable Showing showing;
+    private transient @Nullable Early early;
+
+    /** The faults of a case that begins before the test method. */
+    private record Early(SetUp.Place place, List<ArmedFault> armed, List<Fault> faults, HeldTest held) {}
 
     private FaultRun(
             Case planned,
@@ -96,6 +100,33 @@ final class FaultRun extends Run {
     }
 
     @Override
+    void beginSetUp(SetUp.Place place, JoinedWorld world) {
+        if (planned.isInSetUp()) {
+            List<ArmedFault> armed = planned.prepareFaults(world.moments());
+            early = new Early(place, armed, armed.stream().map(ArmedFault::arm).toList(), heldTest(world, armed));
+        }
+    }
+
+    private HeldTest heldTest(JoinedWorld world, List<ArmedFault> armed) {
+        return new HeldTest(world.moments(), armed, (int) baselines.least(Baseline::population));
+    }
+
+    @Override
+    void endSetUp() {
+        if (early != null && !outcome().hasBegun()) {
+            early.held().close();
+            if (early.armed().stream().anyMatch(fault -> fault.hit().isPresent())) {
+                end(Outcome.START_FAILED);
+            }
+            try {
+                early.faults().forEach(Fault::close);
+            } catch (IllegalStateException hasLostItsCluster) {
+                // The failed start has closed the clusters, so nothing is left to undo.
+            }
+        }
+    }
+
+    @Override
     Execution prepare(Trial trial) {
         return new WithFaults(trial);
     }
@@ -130,6 +161,8 @@ final class FaultRun extends Run {
         private final Thread test = Thread.currentThread();
         private final TestThread watchdog;
         private final CoarseClock clock;
+        private final HeldTest held;
+        private final LaterMoments later;
         private final List<InstanceFailure> deaths = new ArrayList<>();
         private volatile List<StackTraceElement> heldAt = List.of();
 
@@ -139,17 +172,27 @@ final class FaultRun extends Run {
             world.members().forEach(member -> member.active().unfired().silence());
             log = StepLog.begin(world.moments());
             senders = Senders.begin(world.moments(), baselines.first().counts());
-            armed = planned.prepareFaults(world.moments());
-            faults = armed.stream().map(ArmedFault::arm).toList();
+            armed = early == null ? planned.prepareFaults(world.moments()) : early.armed();
+            later = LaterMoments.begin(world.moments(), planned.aims().get(0), armed.get(0), baselines::hasMoment);
+            faults = early == null ? armed.stream().map(ArmedFault::arm).toList() : early.faults();
             // No find may depend on late timers.
             clock = new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO);
+            Optional.ofNullable(early).map(Early::held).ifPresent(HeldTest::close);
+            held = heldTest(world, armed);
+            held.hold();
             if (experiment == Experiment.HELD_TEST) {
-                SkippedTime.afterNextWait(test, this::holdTest);
+                held.holdOnceFor(this::awaitRetries);
             }
             watchdog = new TestThread(
                     world.members().get(0).engine(),
                     () -> world.moments().applications().stream().anyMatch(ApplicationEngine::hasLostProcess)
-                            || elapsed().compareTo(longestTest()) > 0);
+                            || elapsed().compareTo(patience()) > 0);
+        }
+
+        private Duration patience() {
+            return hits().stream().anyMatch(Hit::lastsLong)
+                    ? longestTest().plus(LongFaults.LONGEST).plus(HeldTest.LONGEST_BACKOFF)
+                    : longestTest();
         }
 
         private Duration idleTimeAfterFaults() {
@@ -162,19 +205,14 @@ final class FaultRun extends Run {
                     .orElse(Duration.ZERO);
         }
 
-        /** Runs on the thread of the test, in the middle of a wait of any library. So it must not throw an exception. */
-        private void holdTest() {
-            if (fired().isEmpty()) {
-                SkippedTime.afterNextWait(test, this::holdTest);
-                return;
-            }
+        private void awaitRetries() {
             heldAt = List.of(test.getStackTrace());
-            try {
-                armed.forEach(ArmedFault::awaitRest);
-                new Rest(world.moments(), log).awaitRetries();
-            } catch (EngineException interrupted) {
-                // The thread is still interrupted, so its own wait ends too.
-            }
+            armed.forEach(ArmedFault::awaitRest);
+            new Rest(world.moments(), log).awaitRetries();
+        }
+
+        private List<LaterMoments.SecondFault> secondFaults() {
+            return armed.size() == 1 && experiment == null && early == null ? later.secondFaults() : List.of();
         }
 
         private List<ArmedFault> fired() {
@@ -187,11 +225,10 @@ final class FaultRun extends Run {
 
         @Override
         public void testHasEnded() {
+            held.close();
+            later.close();
             watchdog.close();
             armed.forEach(ArmedFault::disarm);
-            if (experiment == Experiment.HELD_TEST) {
-                SkippedTime.afterNextWait(test, () -> {});
-            }
         }
 
         @Override
@@ -211,7 +248,13 @@ final class FaultRun extends Run {
                     throw fail(thrown.get());
                 }
                 end(Outcome.observed(
-                        new Observed(new Observation(faultsAtEnd(), null), "", notesOfPassedTest(), elapsed()), ""));
+                        new Observed(
+                                new Observation(faultsAtEnd(), null),
+                                "",
+                                notesOfPassedTest(),
+                                elapsed(),
+                                secondFaults()),
+                        ""));
             }
         }
 
@@ -229,8 +272,8 @@ final class FaultRun extends Run {
                         failure,
                         watchdog.timeOf(failure).orElseGet(System::nanoTime));
             }
-            AssertionError endless = new AssertionError("the test still waited after "
-                    + longestTest().toMinutes() + " minutes, so the testkit has ended it");
+            AssertionError endless = new AssertionError(
+                    "the test still waited after " + patience().toMinutes() + " minutes, so the testkit has ended it");
             endless.setStackTrace(place.get());
             return Thrown.now(Source.TEST, endless);
         }
@@ -317,7 +360,7 @@ final class FaultRun extends Run {
             }
             Duration time = elapsed();
             FailureTimes times = new FailureTimes(
-                    thrown.nanos(), fired(), log, baselines, world.moments().reconnectPause());
+                    thrown.nanos(), fired(), log, baselines, world.moments().reconnectPause(), held.releaseNanos());
             boolean isHasty = thrown.source() == Source.TEST && !times.hasWaited();
             if (isHasty) {
                 awaitRest();
@@ -329,12 +372,19 @@ final class FaultRun extends Run {
             takeDeaths();
             boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
             Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);
-            Observed observed = new Observed(observation, failed.signature(), differences.newDestinations(), time);
+            Observed observed =
+                    new Observed(observation, failed.signature(), differences.newDestinations(), time, secondFaults());
             if (showing == null || !Judge.failsAlike(observation, showing.evidence())) {
                 end(Outcome.observed(observed, text));
                 return new Dismissal("this failure counts only if further runs confirm it: " + text);
             }
-            AssertionError report = showing.report(new Find(failed, planned, deadThreads()), time);
+            AssertionError report = showing.report(
+                    new Find(
+                            failed,
+                            planned,
+                            deadThreads(),
+                            Optional.ofNullable(early).map(Early::place)),
+                    time);
             end(Outcome.observed(observed, String.valueOf(report.getMessage())).asShown(showing.failsTest()));
             return showing.failsTest() ? report : new Dismissal("the settings make this find a warning: " + text);
         }

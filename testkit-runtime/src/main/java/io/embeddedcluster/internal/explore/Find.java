@@ -18,8 +18,9 @@ import java.util.stream.Stream;
  * Writes the report of a failure that the judge has confirmed. The world of the run must still be open.
  *
  * @param deaths of the threads of instances
+ * @param setUp where the fault has begun to wait for its moment; empty for the test method
  */
-record Find(FailedTest failed, Case planned, List<String> deaths) {
+record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp.Place> setUp) {
 
     private static final int MOST_CHARS = 300;
     private static final int MOST_DIFFERENCES = 4;
@@ -44,11 +45,18 @@ record Find(FailedTest failed, Case planned, List<String> deaths) {
                         ? ""
                         : stepsAroundFault().map(story -> ". " + story).orElse("")) + ".";
         AssertionError report = new AssertionError(
-                failed.times().log().withClientNames(lines) + "\n\n"
-                        + failed.trial().repetition(planned.aims(), needsCheck()),
-                failed.exception());
+                failed.times().log().withClientNames(lines) + "\n\n" + repetition(), failed.exception());
         report.setStackTrace(failed.exception().getStackTrace());
         return report;
+    }
+
+    private String repetition() {
+        String code = setUp.map(place -> SetUp.repetition(place, failed.trial(), planned.aims(), needsCheck()))
+                .orElseGet(() -> failed.trial().repetition(planned.aims(), needsCheck()));
+        return failed.times().hits().anyMatch(Hit::lastsLong)
+                ? code
+                        + "\nThe exploration has stopped the waits of the test during this fault. A plain test must wait for the time of the fault too.\n"
+                : code;
     }
 
     /** A summary has no stack trace. */

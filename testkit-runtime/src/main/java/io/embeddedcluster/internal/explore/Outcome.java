@@ -24,12 +24,17 @@ public final class Outcome implements Serializable {
         REPORTED,
         /** The test has failed outside of its method, for example in its setup, or because a node has thrown an exception. */
         FAILED_OUTSIDE,
+        /** The setup of the test has failed after a fault. */
+        START_FAILED,
         /** The worker has ended or hangs. */
         LOST
     }
 
     /** The outcome of a run that has not taken place. */
     public static final Outcome NOT_BEGUN = of(Ending.NOT_BEGUN, "");
+
+    /** The outcome of a run whose setup has failed after a fault. */
+    static final Outcome START_FAILED = of(Ending.START_FAILED, "");
 
     private final Ending ending;
     private final String text;
@@ -108,6 +113,11 @@ public final class Outcome implements Serializable {
     /** {@return whether the test method has begun} */
     public boolean hasBegun() {
         return ending != Ending.NOT_BEGUN;
+    }
+
+    /** {@return whether the setup of the test has failed after a fault} */
+    public boolean hasStartFailed() {
+        return ending == Ending.START_FAILED;
     }
 
     boolean hasPassed() {

@@ -13,10 +13,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists the cases of an exploration, the most promising first. */
-final class Plan {
+/**
+ * The cases that the runs without faults suggest, the most promising first.
+ *
+ * @param further the cases for the time that is left: the other calls of each moment, and the other faults of a start
+ */
+record Plan(List<Case> cases, List<Case> further) {
 
     /** Only faults up to this rank come in pairs. */
     private static final int LAST_RANK_OF_PAIRS = 2;
@@ -25,12 +30,12 @@ final class Plan {
     private static final Map<String, Integer> RANK_OF_POSITION = Map.of("middle", 0, "last", 2, "first", 3);
 
     private static final int RANK_OF_READS = 3;
+    private static final int RANK_OF_USUAL_CALL = 9;
+    private static final int MOST_CALLS = 30;
 
     private static final Comparator<Ranked> BY_RANK = Comparator.comparingInt(Ranked::rank);
 
-    private record Ranked(int rank, Case planned) {}
-
-    private Plan() {}
+    private record Ranked(int rank, Case planned, boolean isFurther) {}
 
     /**
      * Refuses an instance that a kill or a pause would not cut off. Its clients would go on to take messages and to commit them, but its effects would stop.
@@ -47,31 +52,77 @@ final class Plan {
         }
     }
 
-    /** @throws PlanException if there is no case, or if a name in {@code except} leaves out nothing */
-    static List<Case> of(List<Moment> moments, List<String> except) {
-        List<Ranked> singles = moments.stream()
-                .sorted(Comparator.comparing((Moment moment) -> !moment.name().startsWith(FaultType.EFFECT))
-                        .thenComparingInt(
-                                moment -> -Collections.max(moment.counts().values())))
-                .flatMap(Plan::singles)
-                .sorted(BY_RANK)
-                .toList();
-        List<Case> all = Stream.concat(varied(singles), moments.stream().flatMap(Plan::pairs))
-                .toList();
-        if (all.isEmpty()) {
+    /**
+     * Plans the cases.
+     *
+     * @param skipsTime otherwise the plan has no long faults and no faults at a start, because the waits of the test would end during them
+     * @throws PlanException if there is no case, or if a name in {@code except} leaves out nothing
+     */
+    static Plan of(Baselines baselines, List<String> except, boolean skipsTime) {
+        List<Moment> moments = baselines.moments();
+        boolean startsEarly = skipsTime
+                && baselines.momentsOfSetUp().stream()
+                        .anyMatch(moment -> !moment.name().equals(FaultType.START));
+        if (!startsEarly
+                && moments.stream()
+                        .filter(moment -> moment.role().isWork())
+                        .flatMap(Plan::singles)
+                        .findAny()
+                        .isEmpty()) {
             throw new PlanException(
                     "the test has no moment for a fault (expected: an application that sends requests to a cluster or a link while the test method runs)");
         }
+        Plan whole = of(moments, baselines.momentsOfSetUp());
         for (String name : except) {
-            if (name.isBlank() || all.stream().noneMatch(planned -> isNamed(planned, name))) {
+            // Idle times and early starts come only in some explorations of a test.
+            boolean isOptional = FaultType.IDLE.contains(name) || FaultType.START.contains(name);
+            if (name.isBlank() || (!isOptional && whole.all().noneMatch(planned -> isNamed(planned, name)))) {
                 throw new PlanException(
                         "except: \"" + name + "\" (expected: a part of the name of a fault, or of one of the moments "
                                 + moments.stream().map(Moment::name).toList() + ")");
             }
         }
-        return all.stream()
-                .filter(planned -> except.stream().noneMatch(name -> isNamed(planned, name)))
-                .toList();
+        return skipsTime
+                ? whole
+                : of(
+                        moments.stream()
+                                .filter(moment -> moment.role() != RequestRole.STARTS)
+                                .map(Moment::withoutLongFaults)
+                                .toList(),
+                        List.of());
+    }
+
+    private static Plan of(List<Moment> moments, List<Moment> ofSetUp) {
+        Stream<Ranked> inTest = moments.stream()
+                .filter(moment ->
+                        ofSetUp.stream().noneMatch(early -> early.name().equals(moment.name())))
+                .sorted(Comparator.comparing((Moment moment) -> !moment.name().startsWith(FaultType.EFFECT))
+                        .thenComparingInt(moment -> moment.role().isWork()
+                                ? -Collections.max(moment.counts().values())
+                                : 0))
+                .flatMap(Plan::singles);
+        Stream<Ranked> inSetUp = ofSetUp.stream()
+                .flatMap(Plan::singles)
+                .map(each -> new Ranked(each.rank(), each.planned().inSetUp(), each.isFurther()));
+        List<Ranked> singles = Stream.concat(inTest, inSetUp).sorted(BY_RANK).toList();
+        return new Plan(
+                Stream.concat(
+                                varied(singles.stream()
+                                        .filter(each -> !each.isFurther())
+                                        .toList()),
+                                moments.stream().flatMap(Plan::pairs))
+                        .toList(),
+                varied(singles.stream().filter(Ranked::isFurther).toList()).toList());
+    }
+
+    Stream<Case> all() {
+        return Stream.concat(cases.stream(), further.stream());
+    }
+
+    Plan only(Predicate<Case> some) {
+        return new Plan(
+                cases.stream().filter(some).toList(),
+                further.stream().filter(some).toList());
     }
 
     /** Each earlier case with the same fault adds to the rank of a case. So a test with many moments still meets all kinds of faults. */
@@ -80,7 +131,9 @@ final class Plan {
         List<Ranked> varied = new ArrayList<>();
         for (Ranked each : sorted) {
             varied.add(new Ranked(
-                    each.rank() + useCounts.merge(each.planned().faults(), 1, Integer::sum), each.planned()));
+                    each.rank() + useCounts.merge(each.planned().faults(), 1, Integer::sum),
+                    each.planned(),
+                    each.isFurther()));
         }
         return varied.stream().sorted(BY_RANK).map(Ranked::planned);
     }
@@ -89,7 +142,7 @@ final class Plan {
     static List<Case> spared(List<Moment> moments) {
         return moments.stream()
                 .flatMap(moment -> moment.faultTypes().stream()
-                        .filter(faultType -> isPlanned(faultType) && isSpared(moment, faultType))
+                        .filter(faultType -> faultType.isPlanned() && isSpared(moment, faultType))
                         .map(faultType ->
                                 new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, faultType.name())))))
                 .toList();
@@ -100,27 +153,40 @@ final class Plan {
     }
 
     private static Stream<Option> allowed(Moment moment) {
-        return moment.faultTypes().stream().filter(faultType -> isPlanned(faultType) && !isSpared(moment, faultType));
-    }
-
-    private static boolean isPlanned(Option faultType) {
-        return !faultType.traits().contains(FaultType.Trait.ONLY_IN_DOUBT);
+        return moment.faultTypes().stream().filter(faultType -> faultType.isPlanned() && !isSpared(moment, faultType));
     }
 
     static boolean isNamed(Case planned, String name) {
-        return planned.faults().contains(name) || MomentNames.contains(planned.moment(), name);
+        return planned.faults().contains(name)
+                || planned.aims().stream().anyMatch(aim -> MomentNames.contains(aim.moment(), name));
     }
 
     private static Stream<Ranked> singles(Moment moment) {
         return allowed(moment)
                 .flatMap(faultType -> calls(moment, faultType).entrySet().stream()
-                        .map(call -> new Ranked(
-                                faultType.rank()
-                                        + (moment.role() == RequestRole.READS ? RANK_OF_READS : 0)
-                                        + rankOf(faultType, call.getKey(), call.getValue()),
-                                new Case(
-                                        call.getValue(),
-                                        List.of(new ArmedFault.Aim(moment.name(), call.getKey(), faultType.name()))))));
+                        .map(call -> single(moment, faultType, call.getKey(), call.getValue())));
+    }
+
+    private static Ranked single(Moment moment, Option faultType, int call, String position) {
+        int rank = faultType.rank()
+                + (moment.role() == RequestRole.READS || moment.role() == RequestRole.IDLES ? RANK_OF_READS : 0)
+                + (position.equals(Case.OTHER) && !moment.unusualCalls().contains(call) ? RANK_OF_USUAL_CALL : 0)
+                + rankOf(faultType, call, position);
+        return new Ranked(
+                rank,
+                new Case(position, List.of(new ArmedFault.Aim(moment.name(), call, faultType.name()))),
+                isFurther(moment, faultType, position));
+    }
+
+    /** A long fault costs as much as ten other faults, and a start has many requests that differ little. */
+    private static boolean isFurther(Moment moment, Option faultType, String position) {
+        if (moment.role() == RequestRole.STARTS) {
+            return !faultType.name().equals("outage") && !moment.name().startsWith(FaultType.START);
+        }
+        if (faultType.lastsLong()) {
+            return !position.equals("middle") || moment.role() == RequestRole.READS;
+        }
+        return position.equals(Case.OTHER);
     }
 
     private static int rankOf(Option faultType, int call, String position) {
@@ -133,10 +199,16 @@ final class Plan {
     private static Map<Integer, String> calls(Moment moment, Option faultType) {
         List<Integer> all = targets(moment, faultType);
         Map<Integer, String> calls = new LinkedHashMap<>();
-        if (!all.isEmpty()) {
+        if (!all.isEmpty() && moment.role() == RequestRole.STARTS) {
+            calls.put(1, "first");
+        } else if (!all.isEmpty()) {
             calls.put(middle(all), "middle");
             calls.putIfAbsent(all.get(all.size() - 1), "last");
             calls.putIfAbsent(all.get(0), "first");
+            all.stream()
+                    .sorted(Comparator.comparing(call -> !moment.unusualCalls().contains(call)))
+                    .limit(faultType.lastsLong() ? 0 : MOST_CALLS)
+                    .forEach(call -> calls.putIfAbsent(call, Case.OTHER));
         }
         return calls;
     }
@@ -157,6 +229,7 @@ final class Plan {
         List<Option> best = allowed(moment)
                 .filter(faultType -> faultType.rank() <= LAST_RANK_OF_PAIRS
                         && moment.role() != RequestRole.READS
+                        && moment.role().isWork()
                         && !targets(moment, faultType).isEmpty())
                 .toList();
         return best.stream().flatMap(first -> {

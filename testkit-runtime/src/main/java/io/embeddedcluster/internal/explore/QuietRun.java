@@ -49,6 +49,7 @@ public final class QuietRun extends Run {
     private final String title;
 
     private final boolean isBaseline;
+    private transient @Nullable MomentCounter ofSetUp;
 
     private QuietRun(String name, String remark, String title, boolean isBaseline) {
         super(name);
@@ -97,7 +98,24 @@ public final class QuietRun extends Run {
     }
 
     @Override
+    void beginSetUp(SetUp.Place place, JoinedWorld world) {
+        if (isBaseline) {
+            ofSetUp = MomentCounter.begin(world.moments());
+        }
+    }
+
+    @Override
+    void endSetUp() {
+        if (ofSetUp != null) {
+            ofSetUp.close();
+            ofSetUp = null;
+        }
+    }
+
+    @Override
     Execution prepare(Trial trial) {
+        MomentCounts countsOfSetUp = ofSetUp == null ? null : ofSetUp.counts();
+        endSetUp();
         JoinedWorld world = trial.world();
         MomentCounter counter = MomentCounter.begin(world.moments());
         StepLog log = StepLog.begin(world.moments());
@@ -113,7 +131,7 @@ public final class QuietRun extends Run {
                     if (failure.isPresent()) {
                         throw failed(failure.get());
                     }
-                    Baseline baseline = isBaseline ? baseline(trial, counter.counts(), log) : null;
+                    Baseline baseline = isBaseline ? baseline(trial, counter.counts(), countsOfSetUp, log) : null;
                     check(world);
                     end(Outcome.passed(baseline, title.isEmpty() ? new byte[0] : Explored.pageOf(title, world)));
                 }
@@ -129,7 +147,7 @@ public final class QuietRun extends Run {
         }
     }
 
-    private Baseline baseline(Trial trial, MomentCounts counts, StepLog log) {
+    private Baseline baseline(Trial trial, MomentCounts counts, @Nullable MomentCounts countsOfSetUp, StepLog log) {
         JoinedWorld world = trial.world();
         Duration time = elapsed();
         Duration longestGap = world.moments().longestGap();
@@ -154,6 +172,7 @@ public final class QuietRun extends Run {
                 : trial.withoutKills();
         return new Baseline(
                 counts,
+                countsOfSetUp,
                 longestGap,
                 time,
                 sources,

@@ -16,9 +16,6 @@ record Rest(Moments moments, StepLog log) {
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(15);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
-    /** A clock that is not so many times faster than real time counts as a clock that does not jump. */
-    private static final int LEAST_GAIN = 3;
-
     /** Waits until this many members and sessions are back, and the application is quiet. */
     void await(int population) {
         if (population > 0) {
@@ -35,12 +32,7 @@ record Rest(Moments moments, StepLog log) {
 
     /** Lets time pass on the clock of this JVM. If the clock does not jump, only the real time passes, and the result is false. */
     static boolean idle(Duration onClock, Duration inRealTime) {
-        long beginNanos = System.nanoTime();
-        long beginRealNanos = SkippedTime.realNanos();
-        Supplier<Boolean> isTooSlow = () -> {
-            Duration real = Duration.ofNanos(SkippedTime.realNanos() - beginRealNanos);
-            return real.compareTo(inRealTime) >= 0 && System.nanoTime() - beginNanos < real.toNanos() * LEAST_GAIN;
-        };
+        Supplier<Boolean> isTooSlow = SkippedTime.failsToJumpFor(inRealTime)::getAsBoolean;
         return !Polling.askEvery(
                 BETWEEN_LOOKS, "the application has been idle", onClock, isTooSlow, Boolean::booleanValue);
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Optional;
@@ -74,6 +75,12 @@ public abstract class Run implements Serializable {
         }
         begun.finish(failure);
     }
+
+    /** The clusters run, and the test method has not begun. */
+    abstract void beginSetUp(SetUp.Place place, JoinedWorld world);
+
+    /** Ends what {@link #beginSetUp} has begun, also if the test method has never run. */
+    abstract void endSetUp();
 
     abstract Execution prepare(Trial trial);
 

@@ -41,6 +41,7 @@ final class Search {
     private static final int MOST_REMARKS = 10;
 
     private final Exploration exploration;
+    private final Agenda agenda;
     private final Way way;
     private final Baselines baselines;
     private final Runs runs;
@@ -61,7 +62,8 @@ final class Search {
 
     private record OpenRun(Case planned, int number, Way way, long beginNanos, CompletableFuture<Outcome> end) {}
 
-    Search(Exploration exploration, Way way, Baselines baselines, Runs runs, long beginNanos) {
+    Search(Exploration exploration, Agenda agenda, Way way, Baselines baselines, Runs runs, long beginNanos) {
+        this.agenda = agenda;
         this.exploration = exploration;
         this.way = way;
         this.baselines = baselines;
@@ -71,13 +73,13 @@ final class Search {
         this.limit = exploration.spec().limit().plus(exploration.workers().isPresent() ? elapsed() : Duration.ZERO);
     }
 
-    void run(List<Case> order) {
-        for (Case planned : order) {
-            awaitRoom();
+    void run() {
+        while (hasNextCase()) {
             // Even a test that is slower than the limit meets one fault.
             if (isStopped || (isTimeOver() && !(results.isEmpty() && open.isEmpty()))) {
                 break;
             }
+            Case planned = agenda.take();
             if (isNews(planned)) {
                 open.add(begin(planned, way));
             }
@@ -89,6 +91,15 @@ final class Search {
         if (way.place() != Way.Place.OWN_JVM && way.width() > 1) {
             exploration.workers().ifPresent(Workers::keep);
         }
+    }
+
+    /** An open run can still add cases. */
+    private boolean hasNextCase() {
+        awaitRoom();
+        while (agenda.isEmpty() && !open.isEmpty()) {
+            judgeNext();
+        }
+        return !agenda.isEmpty();
     }
 
     CaseResult result(Case planned) {
@@ -120,9 +131,10 @@ final class Search {
                 .filter(end ->
                         end.getValue().result().isJudged() && end.getValue().result() != Result.PASSED)
                 .map(Map.Entry::getKey)
-                .filter(failed -> failed.aims().size() == 1 && failed.moment().equals(planned.moment()))
-                .noneMatch(failed ->
-                        planned.aims().stream().anyMatch(aim -> aim.fault().equals(failed.faults())));
+                .filter(failed -> failed.aims().size() == 1)
+                .noneMatch(failed -> planned.aims().stream()
+                        .anyMatch(aim -> aim.moment().equals(failed.moment())
+                                && aim.fault().equals(failed.faults())));
     }
 
     private OpenRun begin(Case planned, Way how) {
@@ -149,7 +161,9 @@ final class Search {
         // Of several cases that show one bug, the report has the first case of the plan, whichever worker was faster.
         OpenRun next = Runs.await(ended.end()).hasPassed() ? ended : open.get(0);
         open.remove(next);
+        Outcome first = Runs.await(next.end());
         CaseResult result = judge(next);
+        agenda.learn(next.planned(), result, first.observed());
         results.put(next.planned(), result);
         if (result.result().isFind() && exploration.workers().isPresent()) {
             giveTimeBack(next);
@@ -200,6 +214,9 @@ final class Search {
     }
 
     private CaseResult withoutResult(Case planned, Outcome outcome) {
+        if (outcome.hasStartFailed()) {
+            return CaseResult.of(Result.START_FAILED, "");
+        }
         outcome.report().ifPresent(defect -> failuresOfWorkers.putIfAbsent(planned.name(), defect));
         if (outcome.ending() == Ending.LOST) {
             remark("The case " + planned.name() + " has no result, because " + outcome.text() + ".");
@@ -336,7 +353,7 @@ final class Search {
                     result, evidence, when, spec.accepted().hint(spec.test(), planned), failsTest, isTooLong);
             boolean needsRealTime =
                     run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME && Judge.needsRealTime(evidence);
-            boolean isInOwnJvm = (failsTest || needsRealTime) && !isTooLong;
+            boolean isInOwnJvm = (failsTest || needsRealTime) && !isTooLong && !planned.isInSetUp();
             if (isInOwnJvm) {
                 makeRoomForOwnJvm();
             }

@@ -26,7 +26,10 @@ record Showing(Result result, Evidence evidence, String when, String hint, boole
             report.addSuppressed(new Note("The failure depends on a race: it came in " + failureCount + " of "
                     + evidence.repeats().size() + " further runs with this fault."));
         }
-        if (isTooLong) {
+        if (find.setUp().isPresent()) {
+            report.addSuppressed(
+                    new Note("The fault comes before the test method. So the testkit reports this run from a worker."));
+        } else if (isTooLong) {
             report.addSuppressed(new Note("This run needs " + time.toSeconds()
                     + " s in real time. So the testkit reports it from a worker, which has skipped the idle time."));
         }

@@ -45,6 +45,11 @@ public record Summary(
         String moment() {
             return aims.get(0).moment();
         }
+
+        String faults() {
+            String last = aims.get(aims.size() - 1).moment();
+            return Case.faults(aims) + (last.equals(moment()) ? "" : " at " + last);
+        }
     }
 
     /** {@return whether the exploration has found a bug that fails a build} */
@@ -187,7 +192,7 @@ public record Summary(
     private static String faults(List<Row> some) {
         return some.stream()
                 .collect(Collectors.groupingBy(
-                        row -> Case.faults(row.aims()),
+                        Row::faults,
                         LinkedHashMap::new,
                         Collectors.mapping(row -> row.aims().get(0).call(), Collectors.toCollection(TreeSet::new))))
                 .entrySet()

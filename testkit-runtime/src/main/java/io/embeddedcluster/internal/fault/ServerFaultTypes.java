@@ -1,13 +1,18 @@
 package io.embeddedcluster.internal.fault;
 
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.HOLDS_TEST;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LASTS_LONG;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_IDLE_TIME;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_START;
 
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.catalog.Begun;
+import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Engine;
@@ -32,22 +37,56 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
     private static final Duration SHORT = Duration.ofMillis(500);
 
     Stream<FaultType> all() {
-        FaultType shortOutage =
-                outage("short-outage", "half a second", SHORT).with(SPARES_INPUT, FaultType.Trait.ONLY_IN_DOUBT);
-        FaultType restart = FaultType.after("restart-server", 5, "{node} was killed and started again", REQUESTS)
-                .decides(new Verdict.Drop())
-                .with(SPARES_INPUT)
-                .does(context -> {
-                    context.node().kill();
-                    context.node().start();
-                });
+        Stream<FaultType> outages = Stream.of(
+                usualOutage(),
+                outage("short-outage", "half a second", SHORT).with(FaultType.Trait.ONLY_IN_DOUBT),
+                outage("long-outage", LongFaults.words(LongFaults.OUTAGE), LongFaults.OUTAGE)
+                        .with(LASTS_LONG, HOLDS_TEST),
+                FaultType.before(
+                                "outage-of-answers",
+                                6,
+                                "the nodes served their requests for " + LongFaults.words(LongFaults.OUTAGE)
+                                        + ", but all answers were lost",
+                                REQUESTS)
+                        .with(SPARES_INPUT, LASTS_LONG, HOLDS_TEST)
+                        .does(this::loseAnswers));
         return engine.capabilities().containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART))
-                ? Stream.of(longOutage(), shortOutage, restart)
-                : Stream.of(longOutage(), shortOutage);
+                ? Stream.concat(outages, deaths())
+                : outages;
     }
 
-    private FaultType longOutage() {
-        FaultType outage = outage("outage", "five seconds", LONG).with(SPARES_INPUT);
+    private Stream<FaultType> deaths() {
+        String restarted = "{node} was killed and started again";
+        Stream<FaultType> restarts = Stream.of(
+                        FaultType.after("restart-server", 5, restarted, REQUESTS),
+                        FaultType.before("restart-server-before", 5, restarted, REQUESTS)
+                                .with(SUITS_IDLE_TIME))
+                .map(restart -> restart.does(context -> {
+                    context.node().kill();
+                    context.node().start();
+                }));
+        FaultType absence = FaultType.before(
+                        "restart-server-late",
+                        5,
+                        "{node} was killed, and stayed down for " + LongFaults.words(LongFaults.ABSENCE),
+                        FaultType.anyOf(FaultType.EFFECT).negate())
+                .with(LASTS_LONG)
+                .does(context -> context.keepDown(context.node(), LongFaults.ABSENCE));
+        return Stream.concat(
+                        restarts, Stream.of(absence).filter(any -> nodes.get().size() > 1))
+                .map(death -> death.decides(new Verdict.Drop()).with(SPARES_INPUT));
+    }
+
+    private void loseAnswers(FaultContext context) {
+        context.keep(
+                nodes.get().stream()
+                        .map(node -> faults.clients().from(node).blackHole())
+                        .toList(),
+                LongFaults.OUTAGE);
+    }
+
+    private FaultType usualOutage() {
+        FaultType outage = outage("outage", "five seconds", LONG);
         return engine.suits(FaultKind.REFUSE) && engine.capabilities().contains(NodeCapability.LINK_FAULTS)
                 ? outage.scheduledAs(ApplicationFault.OUTAGE, "a node", random -> Optional.of(beginOutage()))
                 : outage;
@@ -56,12 +95,8 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
     private FaultType outage(String name, String words, Duration length) {
         return FaultType.before(name, 5, "no node was reachable for " + words, REQUESTS)
                 .decides(new Verdict.Drop())
-                .does(context -> {
-                    Fault refusal = faults.outage();
-                    try (refusal) {
-                        context.sleep(length);
-                    }
-                });
+                .with(SPARES_INPUT, SUITS_START, SUITS_IDLE_TIME)
+                .does(context -> context.keep(List.of(faults.outage()), length));
     }
 
     private Begun beginOutage() {

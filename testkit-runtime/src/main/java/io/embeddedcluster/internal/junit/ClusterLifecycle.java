@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
 import java.lang.reflect.Method;
@@ -75,6 +76,7 @@ abstract class ClusterLifecycle extends FailureReports
             Invocation<Void> method, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
         followCluster(context);
+        SetUp.offer(SetUp.Place.BEFORE_EACH, () -> TestWorlds.of(context));
         method.proceed();
     }
 

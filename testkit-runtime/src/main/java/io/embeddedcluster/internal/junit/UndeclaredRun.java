@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.fault.RunningClusters.Member;
@@ -49,6 +50,7 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     private final List<Runnable> afterTest = new ArrayList<>();
     private final List<Runnable> afterRun = new ArrayList<>();
     private Optional<JoinedWorld> world = Optional.empty();
+    private Optional<JoinedWorld> ofSetUp = Optional.empty();
     private Runnable whenWorldRuns = () -> {};
     private @Nullable Thread test;
     private String worldCode = "World.of(cluster)";
@@ -164,6 +166,15 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
         } else if (Thread.currentThread().equals(test)) {
             join(member);
             world.ifPresent(any -> whenWorldRuns.run());
+        } else if (ofSetUp.isPresent()) {
+            ofSetUp.get().join(member);
+        } else if (test == null && !member.isLink()) {
+            SetUp.offer(SetUp.Place.UNDECLARED, () -> {
+                JoinedWorld early = new JoinedWorld(List.of(member.cluster()), List.of());
+                afterRun.add(early::close);
+                ofSetUp = Optional.of(early);
+                return early;
+            });
         }
     }
 

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.Causes;
 import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.QuietRun;
+import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.worker.Leftovers;
 import io.embeddedcluster.internal.worker.ParentJvm;
@@ -80,8 +81,10 @@ final class WorkerMain {
                     answer(unexecuted, Optional.empty(), failure);
                 }
             } else {
-                NestedRun nested = NestedRun.execute(
-                        execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute));
+                NestedRun nested = SetUp.watch(
+                        execute.run(),
+                        () -> NestedRun.execute(
+                                execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute)));
                 answer(execute, nested.find().map(Throwable.class::cast), nested.otherFailure());
             }
         }
@@ -92,9 +95,12 @@ final class WorkerMain {
         while (order instanceof Execute execute) {
             runs.beginRun(execute.seed());
             RunInvocation invocation = new RunInvocation(execute.run(), () -> meet(execute));
-            junit.accept(invocation);
+            Optional<Throwable> find = SetUp.watch(execute.run(), () -> {
+                junit.accept(invocation);
+                return invocation.find();
+            });
             runs.replaceClustersOfOwner(0);
-            answer(execute, invocation.find(), invocation.otherFailure());
+            answer(execute, find, invocation.otherFailure());
         }
     }
 
@@ -140,12 +146,15 @@ final class WorkerMain {
 
     private void answer(Execute execute, Optional<Throwable> find, Optional<Throwable> otherFailure) {
         Outcome outcome = execute.run().outcome();
+        Optional<Throwable> defect = otherFailure.flatMap(WorkerMain::defectIn);
         if (find.isPresent()) {
             outcome = outcome.withReport(portable(find.get()));
-        } else if (otherFailure.isPresent() || !outcome.hasBegun()) {
+        } else if (defect.isPresent()
+                || (otherFailure.isPresent() && !outcome.hasStartFailed())
+                || !outcome.hasBegun()) {
             outcome = Outcome.failedOutside(
                     otherFailure.map(QuietRun::causeInOneLine).orElse("the test does not run"));
-            Optional<Throwable> defect = otherFailure.flatMap(WorkerMain::defectIn);
+
             if (defect.isPresent()) {
                 outcome = outcome.withReport(portable(defect.get()));
             }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -89,7 +90,7 @@ public final class ArmedFault implements Moments.Listener {
     public ArmedFault(Moments moments, Aim aim) {
         this.moments = moments;
         this.aim = aim;
-        this.ofEffects = FaultCatalog.ofEffects(moments.members());
+        this.ofEffects = FaultCatalog.ofEffects(moments);
         moments.members().forEach(member -> ofRequests.put(member, FaultCatalog.ofRequests(moments, member)));
     }
 
@@ -111,6 +112,7 @@ public final class ArmedFault implements Moments.Listener {
     /** Begins to wait for the moment. Closing the fault ends its waits, and returns when the fault is undone. */
     public Fault arm() {
         Runnable removal = moments.listen(this);
+        Runnable endOfLooks = aim.moment().startsWith(FaultType.IDLE) ? IdleClients.showTo(this, moments) : () -> {};
         return moments.members()
                 .get(0)
                 .active()
@@ -120,6 +122,7 @@ public final class ArmedFault implements Moments.Listener {
                     }
                     Wakeups.raise();
                     removal.run();
+                    endOfLooks.run();
                     if (hit != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
                         throw new IllegalStateException(aim + " has not ended within " + ACTION_LIMIT);
                     }
@@ -166,7 +169,7 @@ public final class ArmedFault implements Moments.Listener {
         }
         Optional<FaultType> found = occurrence
                 .suitable(
-                        occurrence.isEffect()
+                        !occurrence.hasNode()
                                 ? ofEffects
                                 : ofRequests.computeIfAbsent(
                                         occurrence.member(), member -> FaultCatalog.ofRequests(moments, member)))
@@ -179,11 +182,36 @@ public final class ArmedFault implements Moments.Listener {
         if (!begin(found.get(), occurrence, held)) {
             return Optional.empty();
         }
-        if (occurrence.isEffect()) {
+        if (!occurrence.hasNode()) {
             held.awaitRelease(ACTION_LIMIT);
             return Optional.empty();
         }
         return Optional.of(found.get().verdict().orElse(held.hold()));
+    }
+
+    @Override
+    public Optional<Verdict> besideWork(Occurrence occurrence) {
+        return at(occurrence);
+    }
+
+    @Override
+    public boolean awaitFaultOfStart(long sinceNanos) {
+        boolean hasCome = hit().filter(known -> known.isAtStart() && known.nanos() - sinceNanos >= 0)
+                .isPresent();
+        if (hasCome) {
+            awaitEnd();
+        }
+        return hasCome;
+    }
+
+    /** Waits until the fault, which must have come, is undone or has failed. */
+    public void awaitEnd() {
+        Polling.awaitOpen("the fault is over", ACTION_LIMIT.plus(LongFaults.LONGEST), ended);
+    }
+
+    /** {@return whether the fault has come, and is undone or has failed} */
+    public boolean hasEnded() {
+        return ended.getCount() == 0;
     }
 
     private synchronized boolean begin(FaultType faultType, Occurrence occurrence, HeldMoment held) {
@@ -231,7 +259,7 @@ public final class ArmedFault implements Moments.Listener {
     /** Waits until the fault is over, the clients are back, and the application is quiet. It does nothing before the fault. */
     public void awaitRest() {
         if (hit != null) {
-            Polling.awaitOpen("the fault is over", ACTION_LIMIT, ended);
+            awaitEnd();
             Quiet.await(
                     HeldMoment.QUIET_LIMIT,
                     recoveredNanos.orElseGet(System::nanoTime),

@@ -4,7 +4,11 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRAC
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_INSTANCE;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_IDLE_TIME;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_START;
 
+import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
@@ -13,9 +17,13 @@ import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the faults of a world: those that every system has, and those of its systems. A fault of a system replaces a common fault of the same name. */
@@ -25,6 +33,9 @@ final class FaultCatalog {
 
     /** Longer than the timeouts and the retries that applications usually set for one call. */
     private static final Duration VERY_LATE = Duration.ofSeconds(5);
+
+    /** The next start of a killed instance meets its old sessions and locks for this time. */
+    private static final Duration UNNOTICED = Duration.ofSeconds(2);
 
     private static final Predicate<String> EFFECTS = FaultType.EFFECT::equals;
     private static final Predicate<String> MESSAGES = EdgeRequest.MESSAGE::equals;
@@ -41,6 +52,10 @@ final class FaultCatalog {
         Stream<FaultType> common = member.adapter().hasServers()
                 ? Stream.of(
                                 ofConnections(),
+                                Stream.of(
+                                        LateRequest.overtaken(moments, member.adapter()),
+                                        CutOffClient.faultType(moments, member)),
+                                new WorldOutages(moments).ofRequests(member, REQUESTS),
                                 ofInstances(REQUESTS, 3, Optional.of(new Verdict.Drop())),
                                 moments.killableContext().stream()
                                         .flatMap(application -> new ContextFaults(moments, application)
@@ -51,8 +66,9 @@ final class FaultCatalog {
         return Stream.concat(member.adapter().faultTypes().stream(), common).toList();
     }
 
-    /** {@return the faults at an effect, in a world with these members} If instances can listen, a second instance would find its port taken. */
-    static List<FaultType> ofEffects(List<ClusterParts> members) {
+    /** {@return the faults at an effect, and at the start of an application} If instances can listen, a second instance would find its port taken. */
+    static List<FaultType> ofEffects(Moments moments) {
+        List<ClusterParts> members = moments.members();
         boolean canAdd = members.stream().allMatch(member -> member.adapter().hasServers());
         return Stream.of(
                         ofInstances(EFFECTS, 1, Optional.empty()),
@@ -74,10 +90,13 @@ final class FaultCatalog {
                                             context.instance().shutdown();
                                             context.instance().start();
                                         })),
-                        members.stream().flatMap(member -> member.adapter().faultTypes().stream()))
+                        Deployments.all(),
+                        members.stream()
+                                .flatMap(member -> member.adapter().faultTypes().stream())
+                                .filter(faultType -> faultType.apis().test(FaultType.EFFECT)),
+                        new WorldOutages(moments).withoutRequest().filter(any -> canAdd))
                 .flatMap(some -> some)
-                .filter(faultType -> faultType.apis().test(FaultType.EFFECT)
-                        && (canAdd || !faultType.name().equals("add-instance")))
+                .filter(faultType -> canAdd || !faultType.name().startsWith("add-instance"))
                 .toList();
     }
 
@@ -85,13 +104,13 @@ final class FaultCatalog {
         return Stream.of(
                 FaultType.after("lose-answer", 2, "the answer of {node} was lost with its connection", REQUESTS)
                         .decides(new Verdict.Reset())
-                        .with(LEAVES_NO_TRACE, SPARES_INPUT),
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT, SUITS_START),
                 FaultType.after("close-after", 4, "{node} closed the connection without an answer", REQUESTS)
                         .decides(new Verdict.Close("a fault"))
                         .with(LEAVES_NO_TRACE, SPARES_INPUT),
                 FaultType.before("lose-request", 4, "{node} reset the connection", REQUESTS)
                         .decides(new Verdict.Reset())
-                        .with(LEAVES_NO_TRACE, SPARES_INPUT),
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT, SUITS_START),
                 FaultType.before("lose-message", 2, "{node} reset the connection", MESSAGES)
                         .decides(new Verdict.Reset())
                         .with(LEAVES_NO_TRACE),
@@ -103,7 +122,7 @@ final class FaultCatalog {
                         .with(LEAVES_NO_TRACE, SPARES_INPUT),
                 FaultType.after("very-late-answer", 6, "{node} did not answer within five seconds", REQUESTS)
                         .does(context -> context.sleepWhileConnected(VERY_LATE))
-                        .with(LEAVES_NO_TRACE, SPARES_INPUT));
+                        .with(LEAVES_NO_TRACE, SPARES_INPUT, SUITS_START));
     }
 
     /** @param ofKill for a request, which must not go on when its instance is dead */
@@ -111,16 +130,20 @@ final class FaultCatalog {
         String killed = "{instance} was killed";
         String paused = "{instance} stood still until the servers had given it up, and then went on";
         Stream<FaultType> kills = Stream.of(
-                        FaultType.before("kill-instance-before", rank, killed, apis),
-                        FaultType.after("kill-instance-after", rank, killed, apis))
-                .map(faultType -> ofKill.map(faultType::decides)
-                        .orElse(faultType)
-                        .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
-                        .does(context -> {
-                            context.instance().kill();
-                            context.release();
-                            context.instance().start();
-                        }));
+                        FaultType.before("kill-instance-before", rank, killed, apis)
+                                .with(SUITS_IDLE_TIME)
+                                .does(FaultCatalog::kill),
+                        FaultType.after("kill-instance-after", rank, killed, apis)
+                                .with(SUITS_START)
+                                .does(FaultCatalog::kill),
+                        FaultType.after(
+                                        "kill-instance-unnoticed",
+                                        rank + 3,
+                                        killed + ", and started again before the servers had given it up",
+                                        apis)
+                                .does(FaultCatalog::killUnnoticed))
+                .map(faultType ->
+                        ofKill.map(faultType::decides).orElse(faultType).with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT));
         Stream<FaultType> pauses = Stream.of(
                         FaultType.before("pause-instance-before", rank + 1, paused, apis),
                         FaultType.after("pause-instance-after", rank + 4, paused, apis))
@@ -130,5 +153,34 @@ final class FaultCatalog {
                     context.instance().resume();
                 }));
         return Stream.concat(kills, pauses);
+    }
+
+    private static void kill(FaultContext context) {
+        context.instance().kill();
+        context.release();
+        context.instance().start();
+    }
+
+    /** A factory can wait for the end of the old session, so this end must not wait for the factory. */
+    private static void killUnnoticed(FaultContext context) {
+        CompletableFuture<?> expiry =
+                ApplicationEngine.killUnnoticed(context.instance(), () -> context.sleep(UNNOTICED));
+        try {
+            context.release();
+            context.instance().start();
+        } finally {
+            expiry.join();
+        }
+    }
+
+    /** {@return a function that lists the faults at an occurrence} The clusters must run. */
+    static Function<Occurrence, List<MomentCounts.Option>> options(Moments moments) {
+        List<FaultType> ofEffects = ofEffects(moments);
+        Map<ClusterParts, List<FaultType>> ofRequests = moments.members().stream()
+                .collect(Collectors.toMap(member -> member, member -> ofRequests(moments, member)));
+        return occurrence -> occurrence
+                .suitable(occurrence.hasNode() ? ofRequests.getOrDefault(occurrence.member(), List.of()) : ofEffects)
+                .map(MomentCounts.Option::of)
+                .toList();
     }
 }

@@ -2,11 +2,13 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,9 @@ final class HeldMoment implements FaultContext {
 
     /** Two timers of half a minute can follow one another. */
     private static final Duration LAG_LIMIT = Duration.ofSeconds(70);
+
+    private static final Duration REAL_TIME_OF_LONG_FAULT = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     /** After so many steps of the others, the work of a zombie is stale. */
     private static final int TAKEOVER_STEPS = 2;
@@ -100,10 +105,7 @@ final class HeldMoment implements FaultContext {
 
     @Override
     public ClusterNode node() {
-        return occurrence.member().cluster().nodes().stream()
-                .filter(node -> node.name().equals(occurrence.node()))
-                .findFirst()
-                .orElseThrow();
+        return occurrence.server();
     }
 
     @Override
@@ -119,8 +121,26 @@ final class HeldMoment implements FaultContext {
 
     @Override
     public void sleep(Duration time) {
-        Polling.awaitAny(fault, time, endOfTest);
+        if (SkippedTime.hasAgent() && time.compareTo(LongFaults.ABSENCE) >= 0) {
+            skip(time);
+        } else {
+            Polling.awaitAny(fault, time, endOfTest);
+        }
         noteEndOfTest();
+    }
+
+    /** An application that tries again without a pause would make a long fault last its real time. */
+    private void skip(Duration time) {
+        BooleanSupplier isTooSlow = SkippedTime.failsToJumpFor(REAL_TIME_OF_LONG_FAULT);
+        if (Polling.askEvery(
+                        BETWEEN_LOOKS,
+                        fault,
+                        time,
+                        () -> endOfTest.isDone() || isTooSlow.getAsBoolean(),
+                        isOver -> isOver)
+                && !endOfTest.isDone()) {
+            throw new IllegalStateException("the worker could not skip the time of this long fault");
+        }
     }
 
     @Override

@@ -19,7 +19,8 @@ public record Hit(
         FaultType faultType, Occurrence occurrence, String story, long micros, long nanos, boolean isOfTheTest) {
 
     static Hit now(FaultType faultType, Occurrence occurrence, int call, Moments moments, TestStack test) {
-        String story = (faultType.side() == FaultType.Side.BEFORE ? "just before " : "just after ")
+        String side = faultType.side() == FaultType.Side.BEFORE ? "just before " : "just after ";
+        String story = (occurrence.role() == RequestRole.IDLES ? "during " : side)
                 + occurrence.describe(call) + ", "
                 + faultType
                         .story()
@@ -36,6 +37,16 @@ public record Hit(
                 faultType.traits().contains(FaultType.Trait.LOSES_SILENTLY)
                         && occurrence.instance().isEmpty()
                         && test.callsDirectly(occurrence.member().adapter().clientPackages()));
+    }
+
+    /** {@return whether the fault has come while the application or a client started} */
+    public boolean isAtStart() {
+        return occurrence.role() == RequestRole.STARTS;
+    }
+
+    /** {@return whether the fault outlasts the waits of a test} */
+    public boolean lastsLong() {
+        return faultType.has(FaultType.Trait.LASTS_LONG);
     }
 
     /** {@return whether the fault has come between a write and its answer} */

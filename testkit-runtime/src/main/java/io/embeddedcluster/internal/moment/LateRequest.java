@@ -2,9 +2,12 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.Verdict;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Lets other clients overtake one request, and does nothing else. A delay can also cause a true bug, through a timer. So the fault has no target if
@@ -13,6 +16,9 @@ import java.util.Optional;
  * <p>Threading: any thread.
  */
 final class LateRequest implements Moments.Listener {
+    /** The usual clients give a call two seconds or more. */
+    private static final Duration OVERTAKING = Duration.ofMillis(1_500);
+
     private final String peer;
     private volatile boolean isOvertaken;
     private volatile boolean hasReceipt;
@@ -25,6 +31,27 @@ final class LateRequest implements Moments.Listener {
         return FaultType.before(name, 0, "the request to {node} was late", api -> true)
                 .with(FaultType.Trait.LEAVES_NO_TRACE)
                 .does(context -> hold(context, moments, delay));
+    }
+
+    /** {@return the fault of a plan, which holds a write while other clients work} */
+    static FaultType overtaken(Moments moments, SystemAdapter adapter) {
+        Set<RequestRole> writes = Set.of(RequestRole.WRITES, RequestRole.SENDS);
+        return FaultType.before(
+                        "late-request",
+                        4,
+                        "the request to {node} was late, so that other clients overtook it",
+                        api -> writes.contains(adapter.role(api)))
+                .with(FaultType.Trait.LEAVES_NO_TRACE, FaultType.Trait.NEEDS_NO_RECONNECT, FaultType.Trait.SPARES_INPUT)
+                .does(context -> {
+                    LateRequest others = new LateRequest(context.request().peer());
+                    Runnable removal = moments.listen(others);
+                    try {
+                        context.sleepWhileConnected(OVERTAKING);
+                        context.reportTarget(others.isOvertaken || others.hasReceipt);
+                    } finally {
+                        removal.run();
+                    }
+                });
     }
 
     private static void hold(FaultContext context, Moments moments, Duration delay) {

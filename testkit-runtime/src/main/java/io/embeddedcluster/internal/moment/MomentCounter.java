@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.SendLog.Send;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,7 +43,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
             this.first = first;
         }
 
-        MomentCounts.Moment moment(String name, List<MomentCounts.Option> options, Set<String> targets) {
+        MomentCounts.Moment moment(
+                String name, List<MomentCounts.Option> options, Set<String> targets, Set<Integer> unusualCalls) {
             Map<FaultType.Side, Set<Integer>> inputCalls = new EnumMap<>(FaultType.Side.class);
             sends.forEach((side, all) -> inputCalls.put(
                     side,
@@ -52,7 +54,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                                             targets, all.get(call - 1).occurrence()))
                             .boxed()
                             .collect(Collectors.toSet())));
-            return new MomentCounts.Moment(name, first.role(), new EnumMap<>(counts), options, inputCalls);
+            return new MomentCounts.Moment(
+                    name, first.role(), new EnumMap<>(counts), options, inputCalls, unusualCalls);
         }
     }
 
@@ -71,6 +74,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     /** The queues that the test itself reads, in a system whose clients cannot be told apart. */
     private final Set<String> readByTest = new HashSet<>();
 
+    private final Set<String> startsOfTest = new HashSet<>();
+    private final Successors successors = new Successors();
     private final TestStack test = new TestStack();
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
@@ -87,7 +92,9 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     /** Begins to count. */
     public static MomentCounter begin(Moments moments) {
         MomentCounter counter = new MomentCounter(moments);
-        counter.removal = moments.listen(counter);
+        moments.beginTest();
+        List<Runnable> removals = List.of(moments.listen(counter), IdleClients.showTo(counter, moments));
+        counter.removal = () -> removals.forEach(Runnable::run);
         return counter;
     }
 
@@ -103,11 +110,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
             return Optional.empty();
         }
         wrongAddresses.add(occurrence);
-        Optional<Send> send = sendLog.add(occurrence);
-        countEachSubject(bySubject, occurrence::name, occurrence, send);
-        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence, send);
-        count(wide, occurrence.wideName(), occurrence, send);
-        count(widest, occurrence.widestName(), occurrence, send);
+        countAllNames(occurrence, sendLog.add(occurrence));
+        successors.add(occurrence);
         if (occurrence.isEffect()) {
             note(lists, occurrence);
         } else if (occurrence.role() == RequestRole.RECEIVES) {
@@ -120,6 +124,28 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
             noteTargets(occurrence);
         }
         return Optional.empty();
+    }
+
+    /** The test waits for the answer at present if the client is its own. */
+    @Override
+    public synchronized Optional<Verdict> besideWork(Occurrence occurrence) {
+        boolean isFirst = !wide.containsKey(occurrence.wideName());
+        if (isFirst
+                && occurrence.role() == RequestRole.STARTS
+                && occurrence.instance().isEmpty()
+                && wide.size() < MOST_NAMES
+                && test.callsOnItsThread(occurrence.member().adapter().libraryPackages())) {
+            startsOfTest.add(occurrence.wideName());
+        }
+        countAllNames(occurrence, Optional.empty());
+        return Optional.empty();
+    }
+
+    private void countAllNames(Occurrence occurrence, Optional<Send> send) {
+        countEachSubject(bySubject, occurrence::name, occurrence, send);
+        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence, send);
+        count(wide, occurrence.wideName(), occurrence, send);
+        count(widest, occurrence.widestName(), occurrence, send);
     }
 
     private void noteTargets(Occurrence send) {
@@ -229,29 +255,37 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     /** {@return what the counter has counted} The clusters must still run, because they know their faults. */
     public MomentCounts counts() {
-        List<FaultType> ofEffects = FaultCatalog.ofEffects(moments.members());
-        Map<ClusterParts, List<FaultType>> ofRequests = moments.members().stream()
-                .collect(Collectors.toMap(member -> member, member -> FaultCatalog.ofRequests(moments, member)));
-        return counts(first -> first.suitable(
-                        first.isEffect() ? ofEffects : ofRequests.getOrDefault(first.member(), List.of()))
-                .map(MomentCounts.Option::of)
-                .toList());
+        return counts(FaultCatalog.options(moments));
     }
 
     private synchronized MomentCounts counts(Function<Occurrence, List<MomentCounts.Option>> options) {
-        boolean hasInstances =
-                wide.values().stream().anyMatch(tally -> tally.first.instance().isPresent());
+        boolean hasInstances = wide.values().stream()
+                .anyMatch(tally -> tally.first.instance().isPresent()
+                        && !tally.first.request().api().equals(FaultType.START));
         Set<String> verifiers = hasInstances ? Set.of() : verifiers();
-        Predicate<Occurrence> isOfApplication =
-                first -> (first.instance().isPresent() == hasInstances || mayReachInstance(first))
-                        && !verifiers.contains(first.request().clientId());
         Set<String> targets = targets();
+        Set<String> sendersOfInput = wide.values().stream()
+                .filter(tally -> tally.moment("", List.of(), targets, Set.of()).isInput())
+                .map(tally -> tally.first.request().clientId())
+                .filter(id -> !id.isEmpty())
+                .collect(Collectors.toSet());
+        Predicate<Occurrence> isOfApplication = first -> (first.instance().isPresent() == hasInstances
+                        || mayReachInstance(first))
+                && !verifiers.contains(first.request().clientId())
+                && !startsOfTest.contains(first.wideName())
+                && (first.isWork() || !sendersOfInput.contains(first.request().clientId()));
         Function<Map<String, Tally>, Map<String, MomentCounts.Count>> copy = tallies -> {
             Map<String, MomentCounts.Count> counts = new LinkedHashMap<>();
             tallies.forEach((name, tally) -> counts.put(
                     name,
                     count(
-                            tally.moment(name, options.apply(tally.first), targets),
+                            tally.moment(
+                                    name,
+                                    options.apply(tally.first),
+                                    targets,
+                                    Collections.max(tally.counts.values()) > 2
+                                            ? successors.unusualCalls(name)
+                                            : Set.of()),
                             tally.first,
                             isOfApplication.test(tally.first))));
             return counts;

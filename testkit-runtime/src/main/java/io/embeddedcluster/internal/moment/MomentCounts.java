@@ -40,6 +40,16 @@ public record MomentCounts(
     public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits)
             implements Serializable {
 
+        /** {@return false if only an experiment of the judge has this fault} */
+        public boolean isPlanned() {
+            return !traits.contains(FaultType.Trait.ONLY_IN_DOUBT);
+        }
+
+        /** {@return whether the fault outlasts the waits of a test} */
+        public boolean lastsLong() {
+            return traits.contains(FaultType.Trait.LASTS_LONG);
+        }
+
         static Option of(FaultType faultType) {
             return new Option(faultType.name(), faultType.side(), faultType.rank(), faultType.traits());
         }
@@ -51,13 +61,15 @@ public record MomentCounts(
      * @param counts how often each side came, at least
      * @param faultTypes what can happen at the moment
      * @param inputCalls for each side, the numbers of the calls in which the test seems to send a message to the application
+     * @param unusualCalls the numbers of the calls after which the client has gone on in another way than usually
      */
     public record Moment(
             String name,
             RequestRole role,
             Map<FaultType.Side, Integer> counts,
             List<Option> faultTypes,
-            Map<FaultType.Side, Set<Integer>> inputCalls)
+            Map<FaultType.Side, Set<Integer>> inputCalls,
+            Set<Integer> unusualCalls)
             implements Serializable {
 
         /** {@return the numbers of the calls on one side, from 1} */
@@ -71,6 +83,17 @@ public record MomentCounts(
         public List<Integer> callsOfApplication(FaultType.Side side) {
             Set<Integer> ofTest = inputCalls.getOrDefault(side, Set.of());
             return calls(side).stream().filter(call -> !ofTest.contains(call)).toList();
+        }
+
+        /** {@return this moment for a run in real time} */
+        public Moment withoutLongFaults() {
+            return new Moment(
+                    name,
+                    role,
+                    counts,
+                    faultTypes.stream().filter(each -> !each.lastsLong()).toList(),
+                    inputCalls,
+                    unusualCalls);
         }
 
         /** {@return whether all occurrences are input of the test} */
@@ -115,9 +138,20 @@ public record MomentCounts(
         Map<String, Moment> shared = new LinkedHashMap<>();
         wide.values().stream()
                 .filter(Count::isOfApplication)
+                .filter(count -> count.moment().role().isWork() || other.hasOfApplication(count.widestName()))
                 .flatMap(count -> shared(count, other))
                 .forEach(moment -> shared.put(moment.name(), moment));
         return List.copyOf(shared.values());
+    }
+
+    private boolean hasOfApplication(String widestName) {
+        return wide.values().stream()
+                .anyMatch(count -> count.isOfApplication() && count.widestName().equals(widestName));
+    }
+
+    /** {@return whether this run has a moment whose name has no client id} */
+    public boolean has(String name) {
+        return ofAnyClient.containsKey(name) || widest.containsKey(name);
     }
 
     private Stream<Moment> shared(Count ofAnySubject, MomentCounts other) {
@@ -165,6 +199,7 @@ public record MomentCounts(
                 .filter(other -> moment.inputCalls().values().stream().allMatch(Set::isEmpty) || moment.isInput())
                 .ifPresent(other -> counts.replaceAll(
                         (side, count) -> Math.min(count, other.moment().counts().getOrDefault(side, count))));
-        return new Moment(moment.name(), moment.role(), counts, moment.faultTypes(), moment.inputCalls());
+        return new Moment(
+                moment.name(), moment.role(), counts, moment.faultTypes(), moment.inputCalls(), moment.unusualCalls());
     }
 }

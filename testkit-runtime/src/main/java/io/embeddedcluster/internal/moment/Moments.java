@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.application.StartWatcher;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -45,13 +46,23 @@ public final class Moments implements AutoCloseable {
         /** {@return what happens to the request or response; for an effect, the listener itself lets the thread wait} */
         Optional<Verdict> at(Occurrence occurrence);
 
+        /** As {@link #at}, for a start or for idle time. */
+        default Optional<Verdict> besideWork(Occurrence occurrence) {
+            return Optional.empty();
+        }
+
+        /** As {@link StartWatcher#awaitFaultsSince}. */
+        default boolean awaitFaultOfStart(long sinceNanos) {
+            return false;
+        }
+
         /** A server has answered with nothing, as it does if a lock is taken or a queue is empty. This is no moment. */
         default void inVain(Occurrence request) {}
 
-        /** A client is about to start a consumer. This is no moment. */
+        /** A client is about to start a consumer. */
         default void subscribes(Occurrence request) {}
 
-        /** A client makes a request that it needs before its first send. This is no moment. */
+        /** A client makes a request that it needs before its first send. */
         default void prepares(Occurrence request) {}
 
         /** As {@link EffectWatcher#judge}. */
@@ -68,6 +79,7 @@ public final class Moments implements AutoCloseable {
     private final AtomicLong progressCount = new AtomicLong();
     private volatile long progressNanos = System.nanoTime();
     private volatile boolean hasEffects;
+    private volatile Optional<Occurrence> lastReceipt = Optional.empty();
     private Optional<Runnable> effectWatch = Optional.empty();
     private volatile Optional<HostedApplication> killableContext = Optional.empty();
     private volatile boolean hasLookedForContext;
@@ -129,6 +141,7 @@ public final class Moments implements AutoCloseable {
     private Runnable watch(ClusterParts member) {
         if (member.engine() instanceof ApplicationEngine application) {
             applications.add(application);
+            application.watchStarts(new OfStarts());
         }
         return member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)
                 ? member.engine().edges().install("moments", node -> new Requests(member, member.adapter(), node))
@@ -175,6 +188,44 @@ public final class Moments implements AutoCloseable {
         return progressCount.get();
     }
 
+    /** Forgets the times of the setup of a test. */
+    void beginTest() {
+        progressNanos = System.nanoTime();
+        longestGapNanos.set(0);
+    }
+
+    /** {@return the last occurrence in which a client has got messages} */
+    Optional<Occurrence> lastReceipt() {
+        return lastReceipt;
+    }
+
+    /** {@return the instance that has sent a request to a node} Threading: any thread. */
+    Optional<Instance> behind(String node, EdgeRequest request) {
+        return applications.stream()
+                .flatMap(application -> application.behind(node, request.peer()).stream())
+                .findFirst();
+    }
+
+    /** An instance or an application context is about to start on this thread. */
+    public void announceStart(Optional<Instance> instance) {
+        EdgeRequest none = new EdgeRequest(FaultType.START, "", "", 0, new TreeSet<>(), false);
+        show(new Occurrence(members().get(0), "", none, RequestRole.STARTS, FaultType.Side.BEFORE, instance));
+    }
+
+    /** {@return the classes that wait on the present thread; empty if the wait belongs to a client or to the application, and not to a test} */
+    public Set<String> classesInWaitOfTest() {
+        return TestStack.waitingClasses(
+                libraryPackages(),
+                name -> testCode.filter(code -> code.isOfMainSources(name)).isPresent());
+    }
+
+    /** {@return the {@link SystemAdapter#libraryPackages} of all members} */
+    public List<String> libraryPackages() {
+        return members().stream()
+                .flatMap(member -> member.adapter().libraryPackages().stream())
+                .toList();
+    }
+
     private void progress() {
         progressCount.incrementAndGet();
         longestGapNanos.accumulateAndGet(sinceProgress().toNanos(), Math::max);
@@ -184,7 +235,10 @@ public final class Moments implements AutoCloseable {
 
     /** Each listener sees each occurrence, so that all of them count alike. */
     private Optional<Verdict> show(Occurrence occurrence) {
-        return listeners.stream().map(listener -> listener.at(occurrence)).toList().stream()
+        return listeners.stream()
+                .map(listener -> occurrence.isWork() ? listener.at(occurrence) : listener.besideWork(occurrence))
+                .toList()
+                .stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -241,29 +295,45 @@ public final class Moments implements AutoCloseable {
                     && !adapter.preparingMethods(request.api()).isEmpty()) {
                 listeners.forEach(listener -> listener.prepares(occurrence(request, role, side)));
             }
+            if (!request.isFromNode()
+                    && (role == RequestRole.SUBSCRIBES
+                            || (role == RequestRole.NONE && adapter.startsClient(request.api())))) {
+                return show(occurrence(request, RequestRole.STARTS, side));
+            }
             if (request.isFromNode()
                     || request.isInVain()
                     || role == RequestRole.NONE
-                    || role == RequestRole.SUBSCRIBES
                     || (role == RequestRole.RECEIVES && side == FaultType.Side.BEFORE)) {
                 return Optional.empty();
             }
             if (!hasEffects && side == FaultType.Side.AFTER && adapter.showsProgress(request.api())) {
                 progress();
             }
-            return show(occurrence(request, role, side));
+            Occurrence occurrence = occurrence(request, role, side);
+            if (occurrence.isReceipt()) {
+                lastReceipt = Optional.of(occurrence);
+            }
+            return show(occurrence);
         }
 
         private Occurrence occurrence(EdgeRequest request, RequestRole role, FaultType.Side side) {
-            return new Occurrence(
-                    member,
-                    node,
-                    request,
-                    role,
-                    side,
-                    applications.stream()
-                            .flatMap(application -> application.behind(node, request.peer()).stream())
-                            .findFirst());
+            return new Occurrence(member, node, request, role, side, behind(node, request));
+        }
+    }
+
+    private final class OfStarts implements StartWatcher {
+
+        @Override
+        public void starts(Instance instance) {
+            announceStart(Optional.of(instance));
+        }
+
+        @Override
+        public boolean awaitFaultsSince(long nanos) {
+            return listeners.stream()
+                    .map(listener -> listener.awaitFaultOfStart(nanos))
+                    .toList()
+                    .contains(true);
         }
     }
 

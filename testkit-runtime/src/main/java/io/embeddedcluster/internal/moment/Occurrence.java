@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -9,6 +10,8 @@ import io.embeddedcluster.world.Instance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +37,36 @@ public record Occurrence(
     /** {@return whether the application has an effect, which no server sees} */
     public boolean isEffect() {
         return request.api().equals(FaultType.EFFECT);
+    }
+
+    /** {@return false for an effect, and for the start of an application} */
+    boolean hasNode() {
+        return !node.isEmpty();
+    }
+
+    /** {@return the node of the request} */
+    ClusterNode server() {
+        return member.cluster().nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** {@return false for a start, and for idle time} */
+    public boolean isWork() {
+        return role.isWork();
+    }
+
+    /** {@return the idle time of the client that has made this request last} */
+    Occurrence idleTime() {
+        EdgeRequest none = new EdgeRequest(
+                FaultType.IDLE,
+                request.peer(),
+                request.clientId(),
+                request.session(),
+                new TreeSet<>(Set.of(new RequestSubject("a client of", node))),
+                false);
+        return new Occurrence(member, node, none, RequestRole.IDLES, FaultType.Side.BEFORE, instance);
     }
 
     /** {@return whether a client gets messages of a topic or queue} */
@@ -144,7 +177,9 @@ public record Occurrence(
     Stream<FaultType> suitable(List<FaultType> faultTypes) {
         return faultTypes.stream()
                 .filter(faultType -> faultType.apis().test(request.api())
-                        && faultType.requests().test(request))
+                        && faultType.requests().test(request)
+                        && (role != RequestRole.STARTS || faultType.has(FaultType.Trait.SUITS_START))
+                        && (role != RequestRole.IDLES || faultType.has(FaultType.Trait.SUITS_IDLE_TIME)))
                 .collect(Collectors.toMap(
                         FaultType::name, faultType -> faultType, (first, next) -> first, LinkedHashMap::new))
                 .values()

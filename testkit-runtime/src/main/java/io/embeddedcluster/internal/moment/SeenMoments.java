@@ -46,6 +46,12 @@ final class SeenMoments implements Moments.Listener {
         return Optional.empty();
     }
 
+    /** The requests of a start are many, so the list has them only if the aim is such a request. */
+    @Override
+    public Optional<Verdict> besideWork(Occurrence occurrence) {
+        return aim.moment().startsWith(occurrence.request().api()) ? at(occurrence) : Optional.empty();
+    }
+
     /** {@return some sentences in one line} */
     synchronized String explain() {
         return countsByName.isEmpty()

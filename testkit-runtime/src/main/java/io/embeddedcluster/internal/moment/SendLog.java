@@ -93,9 +93,7 @@ final class SendLog {
     private int sendCount;
 
     SendLog(Moments moments) {
-        List<String> clientPackages = moments.members().stream()
-                .flatMap(member -> member.adapter().libraryPackages().stream())
-                .toList();
+        List<String> clientPackages = moments.libraryPackages();
         Optional<TestCode> code = moments.testCode();
         mayTestSend = code.map(known -> known.maySend(clientPackages)).orElse(true);
         isApplicationElsewhere = code.filter(TestCode::namesMainSources).isPresent();

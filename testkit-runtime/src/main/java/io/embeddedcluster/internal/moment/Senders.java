@@ -81,6 +81,14 @@ public final class Senders implements Moments.Listener, AutoCloseable {
         long handledCount = input.stream()
                 .filter(send -> send.side() == FaultType.Side.AFTER)
                 .count();
+        if (input.isEmpty()
+                && withoutFaults.inputCount() > 0
+                && hits.stream().anyMatch(hit -> !hit.occurrence().isWork() || hit.lastsLong())) {
+            return hits.stream()
+                    .anyMatch(hit -> hit.occurrence().hasNode()
+                            && (hit.reachesOtherClients()
+                                    || hit.occurrence().instance().isEmpty()));
+        }
         return handledCount < withoutFaults.inputCount()
                 // A test that sends in phases has less input after an early failure.
                 && input.stream()

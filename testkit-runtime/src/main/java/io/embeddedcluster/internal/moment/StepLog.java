@@ -168,7 +168,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     }
 
     /** The message of a server has only one side. A link without servers shows both sides, and the second side counts. */
-    private static boolean isStep(Occurrence occurrence, RequestRole role) {
+    static boolean isStep(Occurrence occurrence, RequestRole role) {
         return occurrence.side() == FaultType.Side.AFTER
                 ? !occurrence.request().isUnprepared()
                 : role == RequestRole.DELIVERS && occurrence.member().adapter().hasServers();

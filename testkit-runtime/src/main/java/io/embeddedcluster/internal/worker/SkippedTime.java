@@ -1,12 +1,18 @@
 package io.embeddedcluster.internal.worker;
 
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The agent of this JVM. Its classes are on the boot class path of a worker. Without an agent, these methods do nothing. Threading: any thread. */
 public final class SkippedTime {
+
+    /** A clock that is not so many times faster than real time counts as a clock that does not jump. */
+    private static final int LEAST_GAIN = 3;
 
     private static final Optional<Class<?>> AGENT = agent();
     private static final LongSupplier REAL_CLOCK =
@@ -48,6 +54,32 @@ public final class SkippedTime {
     /** Lets a thread execute a task as soon as its present or next park or sleep has ended. A later call replaces the task. */
     public static void afterNextWait(Thread thread, Runnable task) {
         call("afterNextWait", thread, task);
+    }
+
+    /** {@return when the last wait of the present thread has begun} Only for a task of {@link #afterNextWait}. */
+    public static long waitBeginNanos() {
+        return call("waitBeginNanos").map(Long.class::cast).orElseThrow();
+    }
+
+    /** From now on, these classes read an earlier time on the present thread. They must have read no clock for so long. */
+    public static void hideTime(Set<String> classes, long nanos) {
+        call("hideTime", classes, nanos);
+    }
+
+    /** Lets all classes read the same time again. */
+    public static void showAllTime() {
+        call("showAllTime");
+    }
+
+    /** {@return a function that says whether the clock has gained little since this call} It says so only after this real time. */
+    public static BooleanSupplier failsToJumpFor(Duration realTime) {
+        long beginNanos = System.nanoTime();
+        long beginRealNanos = realNanos();
+        return () -> {
+            long passedRealNanos = realNanos() - beginRealNanos;
+            return passedRealNanos >= realTime.toNanos()
+                    && System.nanoTime() - beginNanos < passedRealNanos * LEAST_GAIN;
+        };
     }
 
     /** Sets the least length of a jump. The agent asks before each jump, so the supplier must not wait or throw. */

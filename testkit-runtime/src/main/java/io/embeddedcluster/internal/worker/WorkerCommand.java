@@ -40,6 +40,9 @@ public record WorkerCommand(String mainClass, List<String> classPath, boolean sk
     /** The agent cannot see a wait in a native transport. Clients that choose such a transport by themselves then take the JDK's selector. */
     private static final String WITHOUT_NATIVE_TRANSPORTS = "-Dio.netty.transport.noNative=true";
 
+    /** By default, Spring never starts a context again after a fault has ended its start. */
+    private static final String REPEATED_STARTS = "-Dspring.test.context.failure.threshold=" + Integer.MAX_VALUE;
+
     /** Debuggers, IDEs and recorders have one port or one file, which the test's JVM uses. The JVM lists the last three kinds without accepting them. */
     private static final Pattern NOT_INHERITED =
             Pattern.compile("-agentlib:jdwp.*|-Xrunjdwp.*|-Xdebug|-javaagent:.*(idea_rt|debugger-agent)\\.jar.*"
@@ -88,6 +91,7 @@ public record WorkerCommand(String mainClass, List<String> classPath, boolean sk
         }
         if (skipsTime) {
             words.add(WITHOUT_NATIVE_TRANSPORTS);
+            words.add(REPEATED_STARTS);
         }
         words.addAll(inherited);
         if (skipsTime) {

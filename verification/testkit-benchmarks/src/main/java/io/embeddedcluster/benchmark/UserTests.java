@@ -70,6 +70,7 @@ final class UserTests {
     private Run run(Peer peer, String application, String selector) throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                 Java.PROGRAM,
+                "-Dio.embeddedcluster.internal.explore.plan=true",
                 "-cp",
                 classPath(peer, application),
                 "org.junit.platform.console.ConsoleLauncher",

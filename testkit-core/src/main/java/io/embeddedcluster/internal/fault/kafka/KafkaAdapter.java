@@ -27,6 +27,17 @@ import java.util.stream.Collectors;
 /** The moments of the clients of brokers and quorum nodes, and what the servers keep for these clients. */
 final class KafkaAdapter extends SystemAdapter {
 
+    private static final Set<String> STARTING = Set.of(
+            "METADATA",
+            "JOIN_GROUP",
+            "CONSUMER_GROUP_HEARTBEAT",
+            "OFFSET_FETCH",
+            "LIST_OFFSETS",
+            "INIT_PRODUCER_ID",
+            "CREATE_TOPICS",
+            "CONNECT",
+            "ADD_WATCH");
+
     static final String GROUP = "group";
     static final String TRANSACTION = "transactional id";
 
@@ -152,6 +163,11 @@ final class KafkaAdapter extends SystemAdapter {
     @Override
     public List<String> sendingMethods() {
         return List.of("org.apache.kafka.clients.producer.");
+    }
+
+    @Override
+    public boolean startsClient(String api) {
+        return STARTING.contains(api);
     }
 
     @Override

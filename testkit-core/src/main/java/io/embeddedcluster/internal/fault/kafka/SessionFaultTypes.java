@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** The faults of explorations and schedules for the sessions of ZooKeeper clients. */
 record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
@@ -33,8 +32,11 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                                 "expire-session-before",
                                 4,
                                 expired,
-                                Stream.concat(KafkaAdapter.ZNODE_WRITES.stream(), KafkaAdapter.ZNODE_READS.stream())
-                                        .toList()::contains)
+                                FaultType.anyOf(FaultType.IDLE)
+                                        .or(KafkaAdapter.ZNODE_WRITES::contains)
+                                        .or(KafkaAdapter.ZNODE_READS::contains))
+                        .onlyAt(request -> request.session() != 0)
+                        .with(FaultType.Trait.SUITS_IDLE_TIME)
                         .decides(new Verdict.Drop())
                         .does(context -> expire(ensemble, context.request().session()))));
         if (!hasBrokers) {

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 /** The moments of the clients of a JMS broker, and what the broker knows about these clients. */
 final class JmsAdapter extends SystemAdapter {
 
+    private static final Set<String> STARTING = Set.of("CONNECT");
+
     /** The default of Spring's listener containers. The clients of the brokers wait less. */
     private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
 
@@ -118,6 +120,11 @@ final class JmsAdapter extends SystemAdapter {
                 "org.apache.qpid.jms.JmsProducer",
                 "org.springframework.jms.core.JmsTemplate.send",
                 "org.springframework.jms.core.JmsTemplate.convertAndSend");
+    }
+
+    @Override
+    public boolean startsClient(String api) {
+        return STARTING.contains(api);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ChaosTarget;
@@ -44,6 +45,9 @@ record QueueFaultTypes(Operator operator) {
     /** Longer than applications usually wait for a confirm. */
     private static final Duration ALARM = Duration.ofSeconds(5);
 
+    /** Longer than the time for which the tests of a retry let a message wait. */
+    private static final Duration WAITING = Duration.ofSeconds(5);
+
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
     List<FaultType> all() {
@@ -57,6 +61,13 @@ record QueueFaultTypes(Operator operator) {
                         .decides(new Verdict.AnswerWithError(NodeFaults.NACK))
                         .with(LEAVES_NO_TRACE, SPARES_INPUT),
                 loseRoute(),
+                FaultType.before(
+                                "lose-waiting-queue",
+                                3,
+                                "the message went to a queue without a consumer, whose node was then killed and stayed down for five seconds",
+                                FaultType.anyOf("NACK", "REJECT"))
+                        .does(this::loseWaitingQueue)
+                        .with(SPARES_INPUT),
                 FaultType.before(
                                 "time-out-consumer",
                                 2,
@@ -103,6 +114,16 @@ record QueueFaultTypes(Operator operator) {
                             ApplicationFault.CANCEL_CONSUMER,
                             "a consumer of a classic queue that is not exclusive",
                             this::cancelOne));
+            all.add(FaultType.before(
+                            "lose-leader-for-long",
+                            4,
+                            "the node that led the queue was killed, and stayed down for "
+                                    + LongFaults.words(LongFaults.ABSENCE),
+                            PUBLISH.or(MESSAGE))
+                    .onlyAt(request -> !isReply(request))
+                    .does(context -> leader(context, queue -> true)
+                            .ifPresent(leader -> context.keepDown(leader, LongFaults.ABSENCE)))
+                    .with(SPARES_INPUT, FaultType.Trait.LASTS_LONG));
         }
         return all;
     }
@@ -166,12 +187,7 @@ record QueueFaultTypes(Operator operator) {
     }
 
     private void loseLeader(FaultContext context) {
-        leader(context, queue -> true).ifPresent(leader -> {
-            leader.kill();
-            context.release();
-            context.sleep(ABSENCE);
-            leader.start();
-        });
+        leader(context, queue -> true).ifPresent(leader -> context.keepDown(leader, ABSENCE));
     }
 
     private void losePower(FaultContext context) {
@@ -182,6 +198,20 @@ record QueueFaultTypes(Operator operator) {
             context.sleep(ABSENCE);
             home.start();
         });
+    }
+
+    /** A rejected message can wait in a queue with a TTL, from which the node sends it back without any request. */
+    private void loseWaitingQueue(FaultContext context) {
+        context.await(ELECTION_LIMIT, operator.engine()::hasRecovered);
+        context.release();
+        context.sleep(CONFIRM);
+        Optional<ClusterNode> leader = operator.engine().reader().queues().stream()
+                .map(queue -> operator.engine().queue(queue.name()))
+                .filter(queue -> queue.consumerCount() == 0 && queue.readyCount() > 0)
+                .findFirst()
+                .map(queue -> operator.nodes().get().get(queue.leader() - 1));
+        context.reportTarget(leader.isPresent());
+        leader.ifPresent(node -> context.keepDown(node, WAITING));
     }
 
     /** The first fault of a pair can still keep a node down. */

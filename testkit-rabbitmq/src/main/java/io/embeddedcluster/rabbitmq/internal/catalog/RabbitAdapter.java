@@ -18,10 +18,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The moments of the clients of RabbitMQ, and what the nodes know about these clients. */
 final class RabbitAdapter extends SystemAdapter {
+
+    private static final Set<String> STARTING =
+            Set.of("CHANNEL_OPEN", "EXCHANGE_DECLARE", "QUEUE_DECLARE", "QUEUE_BIND");
 
     /** The default of amqp-client and of Spring's listener containers. */
     private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
@@ -110,6 +114,11 @@ final class RabbitAdapter extends SystemAdapter {
                 .flatMap(type -> Stream.of("basicPublish", "waitForConfirms", "txCommit", "close")
                         .map(method -> "com.rabbitmq.client.impl." + type + "." + method))
                 .toList();
+    }
+
+    @Override
+    public boolean startsClient(String api) {
+        return STARTING.contains(api);
     }
 
     @Override

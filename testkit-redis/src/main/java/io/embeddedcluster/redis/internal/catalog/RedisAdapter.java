@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 /** The moments of the clients of Redis, and what the servers know about these clients. */
 final class RedisAdapter extends SystemAdapter {
 
+    private static final Set<String> STARTING =
+            Set.of("HELLO", "AUTH", "SELECT", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "SCRIPT", "SENTINEL", "CLUSTER");
+
     private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
     private static final Set<String> RECEIVING = Vocabulary.words(
             "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX BZPOPMIN BZPOPMAX");
@@ -164,6 +167,11 @@ final class RedisAdapter extends SystemAdapter {
                 .flatMap(type -> SENDING.stream()
                         .map(command -> "redis.clients.jedis." + type + "." + command.toLowerCase(Locale.ROOT)))
                 .toList();
+    }
+
+    @Override
+    public boolean startsClient(String api) {
+        return STARTING.contains(api);
     }
 
     @Override

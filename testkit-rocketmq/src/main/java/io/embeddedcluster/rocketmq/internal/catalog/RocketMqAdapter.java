@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 /** The moments of RocketMQ's clients, and what the nodes know about these clients. */
 final class RocketMqAdapter extends SystemAdapter {
 
+    private static final Set<String> STARTING = Set.of("ROUTE", "HEARTBEAT", "QUERY_OFFSET", "LOCK");
+
     private static final int MOST_FACTS = 3;
 
     private final RocketMqEngine engine;
@@ -69,6 +71,11 @@ final class RocketMqAdapter extends SystemAdapter {
     @Override
     public List<String> sendingMethods() {
         return List.of("org.apache.rocketmq.client.producer.");
+    }
+
+    @Override
+    public boolean startsClient(String api) {
+        return STARTING.contains(api);
     }
 
     @Override

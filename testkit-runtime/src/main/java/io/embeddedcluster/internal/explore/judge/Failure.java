@@ -62,6 +62,10 @@ public record Failure(
         MAY_BE_CLOSED,
         /** A check of effects has begun while the fault lasted. */
         CHECKED_EARLY,
+        /** The faults have hit only the start of an instance, and were over before the test went on. */
+        ONLY_START_HIT,
+        /** The fault has come at a start, and a process has ended, or the error of a client has reached the test. */
+        LOUD_START,
         /** The fault may have hit a call or a message of the test itself. This fact can be a guess, so it only leads to an unknown result. */
         HIT_THE_TEST
     }

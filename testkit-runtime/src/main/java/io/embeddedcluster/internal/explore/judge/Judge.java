@@ -7,7 +7,9 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.FAILED_IN_HOLD;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LOUD_START;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOSED;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.ONLY_START_HIT;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_ERROR;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.READ_AFTER_LOSS;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.RESUMED;
@@ -165,6 +167,9 @@ public final class Judge {
         if (failure.source() != Source.NO_RESULT && failure.has(HIT_THE_TEST)) {
             return Result.REACHED_THE_TEST;
         }
+        if (failure.has(LOUD_START)) {
+            return Result.START_FAILED;
+        }
         return switch (failure.source()) {
             case NO_RESULT -> Result.UNKNOWN;
             case BROKEN_PROMISE, DEAD_INSTANCE -> Result.VIOLATION;
@@ -195,6 +200,9 @@ public final class Judge {
         }
         if (failure.hasWaited()) {
             return undone(failure);
+        }
+        if (failure.has(ONLY_START_HIT) && !failure.has(DIVERTED)) {
+            return Result.VIOLATION;
         }
         if (failure.sinceFault().compareTo(AT_ONCE) >= 0 && !failure.has(RESUMED)) {
             return Result.FAULT_LASTED;

@@ -12,6 +12,7 @@ public enum Result implements Decision {
     FLAKY(Category.UNKNOWN, "the test also fails without a fault"),
     NOT_IN_REAL_TIME(Category.UNKNOWN, "failed again and again, but not in the run that was to show it"),
     REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call"),
+    START_FAILED(Category.UNKNOWN, "the start ended with an error, as it may"),
     NO_WITNESS(Category.UNKNOWN, "failed too soon to show a stall, and the history does not prove a bug"),
     FAULT_LASTED(Category.UNKNOWN, "failed before the application could recover"),
     JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),

@@ -11,6 +11,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
@@ -103,7 +104,17 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
                                 "{node} reset its connections, and refused new connections for five seconds",
                                 ANY_MESSAGE),
                         OUTAGE,
-                        node -> faults.outage()));
+                        node -> faults.outage()),
+                lasting(
+                                FaultType.before(
+                                        "long-outage",
+                                        5,
+                                        "{node} reset its connections, and refused new connections for "
+                                                + LongFaults.words(LongFaults.OUTAGE),
+                                        ANY_MESSAGE),
+                                LongFaults.OUTAGE,
+                                node -> faults.outage())
+                        .with(FaultType.Trait.LASTS_LONG, FaultType.Trait.HOLDS_TEST));
     }
 
     private Optional<Begun> resetEitherEnd(RandomGenerator random) {
@@ -137,12 +148,8 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
     }
 
     private static FaultType lasting(FaultType faultType, Duration time, Function<ClusterNode, Fault> injection) {
-        return faultType.with(LOSES_SILENTLY).does(context -> {
-            Fault fault = injection.apply(context.node());
-            try (fault) {
-                context.release();
-                context.sleep(time);
-            }
-        });
+        return faultType
+                .with(LOSES_SILENTLY)
+                .does(context -> context.keep(List.of(injection.apply(context.node())), time));
     }
 }

@@ -1,0 +1,136 @@
+package io.embeddedcluster.redis.junit;
+
+import static io.embeddedcluster.redis.junit.Explorations.ONLY_WARN;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** An outage outlasts the wait of each of these tests, which is ten seconds. */
+@Timeout(300)
+@Tag("comparison")
+class LongOutageTest {
+
+    private static final Duration WAIT = Duration.ofSeconds(10);
+    private static final String ONLY_OUTAGES =
+            "embeddedcluster.explore.except=answer,close,request,restart,client,instance,START,IDLE";
+
+    @ParameterizedTest
+    @ValueSource(classes = {LatchTestCase.class, FutureTestCase.class, LoopTestCase.class, AwaitTestCase.class})
+    void patientWriterPassesBehindAnyWait(Class<?> testCase) {
+        assertThat(summary(run(testCase, ONLY_WARN, ONLY_OUTAGES)))
+                .containsPattern("  passed: .*long-outage")
+                .contains(" 0 violations, 0 deadlines, ");
+    }
+
+    @Test
+    void writerThatGivesUpAfterAMinuteIsFound() {
+        assertThat(summary(run(ImpatientTestCase.class, ONLY_WARN, ONLY_OUTAGES)))
+                .contains(
+                        "deadline: long-outage [1]",
+                        "no node was reachable for 150 seconds",
+                        "A plain test must wait for the time of the fault too");
+    }
+
+    @Test
+    void summaryNamesTheKindsThatRealTimeLacks() {
+        assertThat(summary(run(LatchTestCase.class, Explorations.WITHOUT_WORKERS, ONLY_OUTAGES)))
+                .contains("long faults and faults at a start, because the cases run in real time")
+                .doesNotContain("long-outage");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    abstract static class Writing {
+
+        final CompletableFuture<Boolean> written = new CompletableFuture<>();
+        final CountDownLatch done = new CountDownLatch(1);
+
+        final void startWriter(World world, int tries) {
+            world.application("writer", 1, instance -> {
+                ExecutorService thread = Executors.newSingleThreadExecutor();
+                Future<?> unusedResult =
+                        thread.submit(() -> write(instance.properties().getProperty("redis.nodes"), tries));
+                return thread::shutdownNow;
+            });
+        }
+
+        private boolean write(String address, int tries) throws InterruptedException {
+            for (int count = 0; count < tries; count++) {
+                Thread.sleep(1_000);
+                try (Jedis client = new Jedis(HostAndPort.from(address))) {
+                    client.set("order", "coat");
+                    done.countDown();
+                    return written.complete(true);
+                } catch (JedisException failed) {
+                    // The next try follows.
+                }
+            }
+            return false;
+        }
+    }
+
+    static class LatchTestCase extends Writing {
+        @ExploreTest
+        void test(World world) throws InterruptedException {
+            startWriter(world, Integer.MAX_VALUE);
+            assertThat(done.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    static class FutureTestCase extends Writing {
+        @ExploreTest
+        void test(World world) {
+            startWriter(world, Integer.MAX_VALUE);
+            assertThat(written).succeedsWithin(WAIT);
+        }
+    }
+
+    static class LoopTestCase extends Writing {
+        @ExploreTest
+        void test(World world) throws InterruptedException {
+            startWriter(world, Integer.MAX_VALUE);
+            Instant begin = Instant.now();
+            Instant last = begin;
+            while (!written.isDone()) {
+                Thread.sleep(100);
+                Instant now = Instant.now();
+                assertThat(now).isBetween(last, begin.plus(WAIT));
+                last = now;
+            }
+        }
+    }
+
+    static class AwaitTestCase extends Writing {
+        @ExploreTest
+        void test(World world) {
+            startWriter(world, Integer.MAX_VALUE);
+            world.await().atMost(WAIT).until("the order is written", written::isDone);
+        }
+    }
+
+    static class ImpatientTestCase extends Writing {
+        @ExploreTest
+        void test(World world) {
+            startWriter(world, 60);
+            assertThat(written).succeedsWithin(WAIT);
+        }
+    }
+}

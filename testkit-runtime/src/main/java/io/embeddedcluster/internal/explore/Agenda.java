@@ -1,0 +1,149 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.moment.LaterMoments;
+import io.embeddedcluster.internal.moment.Occurrence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The cases that a search has not begun. Each run can add cases with a second fault, and changes the order: a fault or a moment comes sooner if its runs
+ * have shown something new, and later if they have only cost time.
+ *
+ * <p>Threading: the thread of the exploration.
+ */
+final class Agenda {
+
+    /** One of so many cases is on an error path, while the plan has cases left. */
+    private static final int TURN_OF_ERROR_PATHS = 4;
+
+    private static final int MOST_LEARNED = 1_000;
+
+    /** One run with news makes up for so many runs without. */
+    private static final double WORTH_OF_NEWS = 4;
+
+    /** A run costs once more for each such time on the clock of its JVM. */
+    private static final Duration TIME_PER_COST = Duration.ofSeconds(15);
+
+    private final EarlierResults earlier;
+    private final Predicate<LaterMoments.SecondFault> isWanted;
+    private final List<Case> planned = new ArrayList<>();
+    private final List<Case> onErrorPaths = new ArrayList<>();
+    private final List<Case> further = new ArrayList<>();
+
+    /** All cases outside of the plan, also those that have begun. */
+    private final List<Case> beyondPlan = new ArrayList<>();
+
+    private final Set<String> names = new HashSet<>();
+    private final Set<String> learned = new HashSet<>();
+    private final Set<String> seen = new HashSet<>();
+    private final Map<String, Double> worths = new HashMap<>();
+    private final Map<String, Double> costs = new HashMap<>();
+    private int takenCount;
+    private boolean hasFind;
+
+    Agenda(Plan plan, EarlierResults earlier, long seed, Predicate<LaterMoments.SecondFault> isWanted) {
+        this.earlier = earlier;
+        this.isWanted = isWanted;
+        plan.all().forEach(each -> names.add(each.name()));
+        earlier.order(plan.further(), seed)
+                .forEach(each -> (earlier.wasSuspicious(each) ? planned : further).add(each));
+        planned.addAll(earlier.order(plan.cases(), seed));
+        beyondPlan.addAll(plan.further());
+    }
+
+    /** After a find, the user has work to do, and need not wait for the cases beyond the plan. */
+    boolean isEmpty() {
+        return planned.isEmpty() && (hasFind || (onErrorPaths.isEmpty() && further.isEmpty()));
+    }
+
+    /** {@return the number of the cases beyond the plan that wait} */
+    int furtherCount() {
+        return onErrorPaths.size() + further.size();
+    }
+
+    List<Case> beyondPlan() {
+        return beyondPlan;
+    }
+
+    Case take() {
+        takenCount++;
+        if (!planned.isEmpty() && (takenCount <= EarlierResults.FIXED_CASES || earlier.wasSuspicious(planned.get(0)))) {
+            return planned.remove(0);
+        }
+        if (!onErrorPaths.isEmpty() && (planned.isEmpty() || takenCount % TURN_OF_ERROR_PATHS == 0)) {
+            return takeBest(onErrorPaths);
+        }
+        return takeBest(planned.isEmpty() ? further : planned);
+    }
+
+    private Case takeBest(List<Case> waiting) {
+        int best = IntStream.range(0, waiting.size())
+                .boxed()
+                .min(Comparator.comparingInt((Integer index) -> earlier.turnOf(waiting.get(index)))
+                        .thenComparingDouble(index -> (takenCount + index) / promise(waiting.get(index))))
+                .orElseThrow();
+        return waiting.remove(best);
+    }
+
+    private double promise(Case waiting) {
+        return keys(waiting)
+                .mapToDouble(key -> (WORTH_OF_NEWS + worths.getOrDefault(key, 0.0))
+                        / (WORTH_OF_NEWS + costs.getOrDefault(key, 0.0)))
+                .sum();
+    }
+
+    private static Stream<String> keys(Case any) {
+        return Stream.of(any.lastAim().fault(), any.lastAim().moment());
+    }
+
+    /** Takes note of the first run of a case. */
+    void learn(Case tried, CaseResult result, Optional<Observed> run) {
+        hasFind |= result.result().isFind();
+        run.ifPresent(observed -> {
+            Stream<String> errorPaths =
+                    observed.secondFaults().stream().map(second -> second.aim().moment());
+            boolean hasNews =
+                    seen.addAll(Stream.of(Stream.of(observed.signature()), observed.notes().stream(), errorPaths)
+                            .flatMap(some -> some)
+                            .filter(text -> !text.isEmpty())
+                            .map(Occurrence::general)
+                            .toList());
+            keys(tried).forEach(key -> {
+                worths.merge(key, hasNews ? WORTH_OF_NEWS : 0, Double::sum);
+                costs.merge(key, 1.0 + observed.time().dividedBy(TIME_PER_COST), Double::sum);
+            });
+            if (result.result() == Result.PASSED || result.result() == Result.DIVERTED) {
+                observed.secondFaults().stream()
+                        .filter(isWanted)
+                        .forEach(second -> add(tried.then(second.aim()), second));
+            }
+        });
+    }
+
+    /** Many first faults lead to the same place, and one of them is enough. */
+    private void add(Case pair, LaterMoments.SecondFault second) {
+        boolean isNew = learned.size() < MOST_LEARNED
+                && learned.add(second.aim().fault() + " " + second.aim().moment());
+        if ((isNew || earlier.wasSuspicious(pair)) && names.add(pair.name())) {
+            beyondPlan.add(pair);
+            if (earlier.wasSuspicious(pair)) {
+                planned.add(0, pair);
+            } else if (second.isOnErrorPath()) {
+                onErrorPaths.add(pair);
+            } else {
+                further.add(Math.min(further.size(), 2 * learned.size()), pair);
+            }
+        }
+    }
+}

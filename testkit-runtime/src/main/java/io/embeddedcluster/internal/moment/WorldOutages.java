@@ -1,0 +1,86 @@
+package io.embeddedcluster.internal.moment;
+
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.HOLDS_TEST;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LASTS_LONG;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_START;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The faults of servers that depend on more than one member of a world. */
+record WorldOutages(Moments moments) {
+
+    private static final Duration SHORT = Duration.ofSeconds(5);
+
+    /** {@return the faults at an effect, and at the start of an application} */
+    Stream<FaultType> withoutRequest() {
+        return Stream.of(
+                atStart("outage", 1, "five seconds", SHORT),
+                atStart("long-outage", 4, LongFaults.words(LongFaults.OUTAGE), LongFaults.OUTAGE)
+                        .with(LASTS_LONG, HOLDS_TEST),
+                FaultType.after(
+                                "restart-server",
+                                5,
+                                "the server that had delivered the last message was killed and started again",
+                                FaultType.anyOf(FaultType.EFFECT))
+                        .onlyAt(any -> moments.lastReceipt()
+                                .filter(WorldOutages::canRestart)
+                                .isPresent())
+                        .does(context -> context.keepDown(
+                                moments.lastReceipt().orElseThrow().server(), Duration.ZERO)));
+    }
+
+    private static boolean canRestart(Occurrence receipt) {
+        return receipt.member()
+                .engine()
+                .capabilities()
+                .containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART));
+    }
+
+    /** {@return an outage that also ends the patience of another system with its consumers} */
+    Stream<FaultType> ofRequests(ClusterParts member, Predicate<String> requests) {
+        return Stream.of(FaultType.before(
+                        "very-long-outage",
+                        8,
+                        "no node was reachable for " + LongFaults.words(LongFaults.LONGEST),
+                        requests)
+                .onlyAt(any -> moments.lastReceipt()
+                        .filter(receipt -> !receipt.member().equals(member))
+                        .isPresent())
+                .decides(new Verdict.Drop())
+                .with(SPARES_INPUT, LASTS_LONG, HOLDS_TEST)
+                .does(context -> context.keep(List.of(member.faults().outage()), LongFaults.LONGEST)));
+    }
+
+    private FaultType atStart(String name, int rank, String words, Duration length) {
+        return FaultType.before(
+                        name,
+                        rank,
+                        "the application could reach no server for " + words,
+                        FaultType.anyOf(FaultType.START))
+                .with(SUITS_START)
+                .does(context -> context.keep(refusals(context), length));
+    }
+
+    /** An instance has its own ports, so the clients of the test keep their connections. */
+    private List<Fault> refusals(FaultContext context) {
+        Stream<ClusterParts> members = moments.members().stream();
+        return moments.applications().isEmpty()
+                ? members.map(member -> member.faults().outage()).toList()
+                : members.flatMap(member -> member.cluster().nodes().stream()
+                                .filter(node ->
+                                        node.name().equals(context.instance().name()))
+                                .map(node -> member.faults().clients().refusedBy(node)))
+                        .toList();
+    }
+}

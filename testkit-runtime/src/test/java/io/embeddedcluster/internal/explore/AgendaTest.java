@@ -1,0 +1,77 @@
+package io.embeddedcluster.internal.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.explore.judge.Observation;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.LaterMoments;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class AgendaTest {
+
+    private static final CaseResult PASSED = CaseResult.of(Result.PASSED, "");
+
+    private static Case single(String fault, int key) {
+        return new Case("middle", List.of(new ArmedFault.Aim("SET of key " + key, 1, fault)));
+    }
+
+    private static Agenda agenda(List<Case> cases, List<Case> further) {
+        return new Agenda(new Plan(cases, further), EarlierResults.NONE, 1, any -> true);
+    }
+
+    private static Optional<Observed> run(String note, LaterMoments.SecondFault... seconds) {
+        return Optional.of(new Observed(
+                new Observation(Observation.Faults.WERE_UNDONE, null),
+                "",
+                List.of(note),
+                Duration.ZERO,
+                List.of(seconds)));
+    }
+
+    @Test
+    void faultWhoseRunsShowNewsComesSooner() {
+        Agenda agenda = agenda(
+                IntStream.range(0, 60)
+                        .mapToObj(key -> single(key % 2 == 0 ? "dull" : "telling", key))
+                        .toList(),
+                List.of());
+        List<String> faults = new ArrayList<>();
+        for (int count = 0; count < 30; count++) {
+            Case next = agenda.take();
+            faults.add(next.faults());
+            agenda.learn(next, PASSED, run(next.faults().equals("dull") ? "" : "news" + "!".repeat(count)));
+        }
+
+        assertThat(Collections.frequency(faults, "telling")).isGreaterThan(20);
+    }
+
+    @Test
+    void eachErrorPathComesOnceAndBeforeTheOtherCalls() {
+        Agenda agenda = agenda(List.of(single("nack", 1), single("nack", 2)), List.of(single("nack", 3)));
+        LaterMoments.SecondFault second =
+                new LaterMoments.SecondFault(new ArmedFault.Aim("DEL", 1, "outage"), true, false);
+        agenda.learn(agenda.take(), PASSED, run("", second));
+        agenda.learn(agenda.take(), PASSED, run("", second));
+
+        assertThat(agenda.take().name()).isEqualTo("nack at the middle SET of key 1, then outage at a later DEL");
+        assertThat(agenda.take()).isEqualTo(single("nack", 3));
+        assertThat(agenda.isEmpty()).isTrue();
+    }
+
+    @Test
+    void searchWithAFindEndsWithItsPlan() {
+        Agenda agenda = agenda(List.of(single("nack", 1)), List.of(single("nack", 2)));
+
+        agenda.learn(agenda.take(), CaseResult.of(Result.VIOLATION, ""), Optional.empty());
+
+        assertThat(agenda.isEmpty()).isTrue();
+        assertThat(agenda.furtherCount()).isOne();
+    }
+}
