@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Explores each corrected twin with the defaults. */
+/** Explores the plan of each corrected twin. With {@code -Dcorpus.further}, further cases fill the default time, as they do for users. */
 @Tag("soak")
 class CorpusTwinsTest {
 

@@ -26,6 +26,9 @@ record Outcome(EngineExecutionResults results) {
                     .configurationParameters(
                             parameters.isEmpty() ? Map.of() : Map.of("embeddedcluster.explore.workers", "0"))
                     .selectors(selectClass(ExplorationFiles.forget(entry)));
+            if (variant == Variant.WRONG || System.getProperty("corpus.further") != null) {
+                junit.configurationParameter(ExplorationSpec.BEYOND_PLAN, "true");
+            }
             return new Outcome(Cores.use(junit::execute));
         }
     }

@@ -65,4 +65,9 @@ class RedisContractTest extends SystemContract<RedisCluster> {
             public void close() {}
         };
     }
+
+    @Override
+    protected boolean hasStartRequests() {
+        return false;
+    }
 }

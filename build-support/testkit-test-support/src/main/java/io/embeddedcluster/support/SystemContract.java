@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -293,6 +294,34 @@ public abstract class SystemContract<C extends RunningCluster> {
             }
             assertThat(world.check().isValid()).isTrue();
         }
+    }
+
+    /** {@return whether the client of {@link #connect} prepares its work with a request, such as a login or a lookup} */
+    protected boolean hasStartRequests() {
+        return hasServers();
+    }
+
+    @Test
+    final void startAndIdleTimeOfAClientAreMoments() {
+        try (C cluster = start();
+                JoinedWorld world = new JoinedWorld(List.of(cluster), List.of());
+                // The requests with which the thread of the counter starts a client are no moments.
+                MomentCounter counter = CompletableFuture.supplyAsync(() -> MomentCounter.begin(world.moments()))
+                        .join();
+                Client client = connect(cluster)) {
+            cluster.await().until("the cluster confirms a value", () -> client.append("first"));
+
+            cluster.await()
+                    .until("the idle client can meet an outage", () -> hasOutage(counter.counts(), RequestRole.IDLES));
+            assertThat(hasOutage(counter.counts(), RequestRole.STARTS)).isEqualTo(hasStartRequests());
+        }
+    }
+
+    private static boolean hasOutage(MomentCounts counts, RequestRole role) {
+        return counts.sharedWith(counts).stream()
+                .filter(moment -> moment.role() == role)
+                .flatMap(moment -> moment.faultTypes().stream())
+                .anyMatch(fault -> fault.name().equals("outage"));
     }
 
     private List<String> demandedFaults(C cluster) {

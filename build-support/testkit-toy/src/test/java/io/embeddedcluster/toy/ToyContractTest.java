@@ -57,4 +57,9 @@ class ToyContractTest extends SystemContract<Toy> {
             public void close() {}
         };
     }
+
+    @Override
+    protected boolean hasStartRequests() {
+        return false;
+    }
 }

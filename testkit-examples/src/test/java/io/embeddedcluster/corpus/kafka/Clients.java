@@ -13,6 +13,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -57,7 +58,7 @@ public final class Clients {
             if (!records.isEmpty()) {
                 consumer.commitSync();
             }
-        } catch (CommitFailedException | RebalanceInProgressException lostItsPartitions) {
+        } catch (CommitFailedException | RebalanceInProgressException | TimeoutException notCommitted) {
             // The next poll joins again.
         }
     }

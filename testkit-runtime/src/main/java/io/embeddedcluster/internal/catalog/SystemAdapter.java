@@ -149,6 +149,11 @@ public class SystemAdapter {
         return false;
     }
 
+    /** {@return whether a request replaces or deletes the whole value of its subject} Threading: any thread. */
+    public boolean replacesValue(EdgeRequest request) {
+        return false;
+    }
+
     /** {@return how long the usual clients wait before they connect again} Threading: any thread. */
     public Duration reconnectPause() {
         return Duration.ZERO;
@@ -207,6 +212,11 @@ public class SystemAdapter {
      */
     public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
         return false;
+    }
+
+    /** {@return for each topic in which the messages of one key lie in several queues, a part of a sentence that says so} */
+    public Map<String, String> scatteredKeys() {
+        return Map.of();
     }
 
     /** {@return what the servers know about the reasons why an application has left work undone, each as a part of a sentence} */

@@ -131,10 +131,13 @@ final class Agenda {
         });
     }
 
-    /** Many first faults lead to the same place, and one of them is enough. */
+    /** Many first faults lead to the same new moment, and one of them is enough. */
     private void add(Case pair, LaterMoments.SecondFault second) {
         boolean isNew = learned.size() < MOST_LEARNED
-                && learned.add(second.aim().fault() + " " + second.aim().moment());
+                && learned.add(
+                        pair.moment().equals(second.aim().moment())
+                                ? pair.faults() + " " + pair.moment()
+                                : second.aim().fault() + " " + second.aim().moment());
         if ((isNew || earlier.wasSuspicious(pair)) && names.add(pair.name())) {
             beyondPlan.add(pair);
             if (earlier.wasSuspicious(pair)) {

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Occurrence;
+import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.moment.StepLog.Form;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,11 +103,19 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     /** {@return the findings of the history that no run without faults has} */
     List<String> newFindings() {
         return traces.findings().entrySet().stream()
-                .filter(finding -> baselines
-                        .both()
-                        .noneMatch(run -> run.traces().findings().containsKey(finding.getKey())))
+                .filter(finding -> isNew(finding.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    private boolean isNew(String finding) {
+        return baselines.both().noneMatch(run -> run.traces().findings().containsKey(finding));
+    }
+
+    /** {@return whether only this run has a lost update} */
+    boolean hasStaleWrite() {
+        return traces.findings().keySet().stream()
+                .anyMatch(name -> name.startsWith(StepLog.STALE_WRITE) && isNew(name));
     }
 
     /** {@return whether the history has lost an acknowledged write or message} */

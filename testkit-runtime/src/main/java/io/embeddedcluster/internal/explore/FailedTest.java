@@ -70,6 +70,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                 differences.hasSurplus(hits().filter(Hit::withholdsAnswerToWrite)
                         .flatMap(hit -> hit.steps().stream())
                         .toList()));
+        facts.put(Fact.LATE_WRITE_WON, differences.hasStaleWrite() && hits().allMatch(Hit::isOnlyOvertaken));
         facts.put(Fact.WRITE_REPEATED, times.mayHaveRepeatedWrite());
         facts.put(Fact.READ_AFTER_LOSS, differences.hasLoss() && pauseBeforeFinalRead.isPresent());
         facts.put(

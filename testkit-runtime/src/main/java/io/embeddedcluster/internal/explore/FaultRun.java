@@ -366,7 +366,9 @@ final class FaultRun extends Run {
                 awaitRest();
             }
             Differences differences = new Differences(
-                    baselines, Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()), Traces.of(world));
+                    baselines,
+                    Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()),
+                    Traces.of(world, log));
             FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
             Failure failure = failed.observe(senders, watch(), heldAt);
             takeDeaths();

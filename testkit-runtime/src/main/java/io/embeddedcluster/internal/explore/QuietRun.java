@@ -154,7 +154,7 @@ public final class QuietRun extends Run {
         Work atEnd = Work.of(world, log, System.nanoTime());
         int population = world.moments().population();
         Map<String, String> sources = sources(world, counts);
-        Traces traces = Traces.of(world);
+        Traces traces = Traces.of(world, log);
         if (trial.mayLeaveClients()) {
             new Rest(world.moments(), log).await(0);
         }

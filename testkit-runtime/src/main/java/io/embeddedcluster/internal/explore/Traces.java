@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.moment.Occurrence;
+import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.util.Collections;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 /**
  * The traces of one run in the history, in the lists of effects, and on the servers.
  *
- * @param findings the story of the first finding of each name and subject, the oldest first
+ * @param findings the story of the first finding of each name and subject, the oldest first; then lost updates and scattered keys
  * @param facts what the servers know about undone work
  */
 record Traces(Map<String, String> findings, Map<String, Shape> lists, List<String> facts) implements Serializable {
@@ -45,7 +46,7 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
         }
     }
 
-    static Traces of(JoinedWorld world) {
+    static Traces of(JoinedWorld world, StepLog log) {
         Set<String> ofChecks = world.members().get(0).engine().effects().findings().stream()
                 .map(Finding::story)
                 .collect(Collectors.toSet());
@@ -56,6 +57,11 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
                 .sorted(Comparator.comparingLong(Finding::endMicros))
                 .forEach(finding -> findings.putIfAbsent(
                         finding.name() + " " + Occurrence.general(finding.subject()), finding.story()));
+        findings.putAll(log.staleWrites());
+        world.members()
+                .forEach(member -> member.adapter()
+                        .scatteredKeys()
+                        .forEach((topic, story) -> findings.put("scattered-key " + Occurrence.general(topic), story)));
         return new Traces(
                 findings,
                 lists(world),

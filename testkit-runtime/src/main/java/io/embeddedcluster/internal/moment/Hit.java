@@ -64,7 +64,12 @@ public record Hit(
         return isCall() && occurrence.role() != RequestRole.SENDS && !strikesApplication();
     }
 
-    private boolean strikesApplication() {
+    /** {@return whether the fault only lets other clients overtake a request} */
+    public boolean isOnlyOvertaken() {
+        return faultType.name().equals(LateRequest.NAME);
+    }
+
+    boolean strikesApplication() {
         return !Collections.disjoint(
                 faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT));
     }

@@ -16,6 +16,8 @@ import java.util.Set;
  * <p>Threading: any thread.
  */
 final class LateRequest implements Moments.Listener {
+    static final String NAME = "late-request";
+
     /** The usual clients give a call two seconds or more. */
     private static final Duration OVERTAKING = Duration.ofMillis(1_500);
 
@@ -37,7 +39,7 @@ final class LateRequest implements Moments.Listener {
     static FaultType overtaken(Moments moments, SystemAdapter adapter) {
         Set<RequestRole> writes = Set.of(RequestRole.WRITES, RequestRole.SENDS);
         return FaultType.before(
-                        "late-request",
+                        NAME,
                         4,
                         "the request to {node} was late, so that other clients overtook it",
                         api -> writes.contains(adapter.role(api)))

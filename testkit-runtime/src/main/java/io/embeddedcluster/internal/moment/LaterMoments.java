@@ -41,6 +41,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     private final Map<FaultType.Side, Integer> countsOfAim = new EnumMap<>(FaultType.Side.class);
     private final Map<Place, Call> later = new LinkedHashMap<>();
     private Optional<SecondFault> again = Optional.empty();
+    private Optional<SecondFault> kill = Optional.empty();
     private Runnable removal = () -> {};
 
     private LaterMoments(Moments moments, ArmedFault.Aim aim, ArmedFault first, Predicate<String> isUsual) {
@@ -64,7 +65,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
         if (occurrence.isOf(aim.moment())) {
-            noteRepetition(occurrence.side());
+            noteRepetition(occurrence);
         }
         if (counts.size() < MOST_NAMES
                 && occurrence.instance().isEmpty() == moments.applications().isEmpty()) {
@@ -85,8 +86,20 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
         return at(occurrence);
     }
 
-    private void noteRepetition(FaultType.Side side) {
+    private void noteRepetition(Occurrence occurrence) {
+        FaultType.Side side = occurrence.side();
         int number = countsOfAim.merge(side, 1, Integer::sum);
+        if (kill.isEmpty()
+                && first.hasEnded()
+                && side == FaultType.Side.AFTER
+                && occurrence.isWork()
+                && occurrence.instance().isPresent()) {
+            // After a recovery, only the memory of the application may still have some work.
+            kill = first.hit()
+                    .filter(hit -> !hit.strikesApplication() && !hit.lastsLong())
+                    .map(hit -> new SecondFault(
+                            new ArmedFault.Aim(aim.moment(), number, "kill-instance-after"), false, false));
+        }
         if (again.isEmpty() && first.hasEnded()) {
             again = first.hit()
                     .filter(hit -> hit.faultType().side() == side && !hit.lastsLong())
@@ -104,12 +117,13 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
         }
     }
 
-    /** {@return the faults at the first call of each later moment, and the first fault once more after its end} The clusters must still run. */
+    /** {@return the faults at the first call of each later moment, and after the end of the first fault, a kill and this fault once more} The clusters must still run. */
     public List<SecondFault> secondFaults() {
         Map<Place, Call> places;
         List<SecondFault> faults = new ArrayList<>();
         synchronized (this) {
             places = new LinkedHashMap<>(later);
+            kill.ifPresent(faults::add);
             again.ifPresent(faults::add);
         }
         if (!places.isEmpty()) {

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  * <p>Threading: any thread.
  */
 public final class StepLog implements Moments.Listener, AutoCloseable {
+    /** The names of the {@link #staleWrites} begin with this word. */
+    public static final String STALE_WRITE = "stale-write";
+
     private static final int MOST_KINDS = 2_000;
     private static final int MOST_TIMES = 1_000;
     private static final int MOST_CLIENTS = 10_000;
@@ -125,6 +128,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     private final List<Effect> effects = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
+    private final StaleWrites staleWrites = new StaleWrites();
     private long workNanos = System.nanoTime();
     private Runnable removal = () -> {};
 
@@ -142,6 +146,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         noteClient(occurrence);
         noteStep(occurrence);
         if (isStep(occurrence, occurrence.role())) {
+            staleWrites.add(occurrence);
             boolean isWork = occurrence.isEffect()
                     || occurrence
                             .member()
@@ -159,6 +164,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized void inVain(Occurrence request) {
+        staleWrites.add(request);
         request.stepNames().forEach(name -> add(name, Form.EMPTY_ANSWER, request, false));
     }
 
@@ -236,6 +242,11 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** {@return the first effects of all instances, oldest first} */
     public synchronized List<Effect> effects() {
         return List.copyOf(effects);
+    }
+
+    /** {@return the stories of the lost updates, under names that are equal in each run} */
+    public synchronized Map<String, String> staleWrites() {
+        return staleWrites.stories();
     }
 
     /** {@return the time since the last step that is work} */

@@ -36,6 +36,7 @@ final class RedisAdapter extends SystemAdapter {
             "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX BZPOPMIN BZPOPMAX");
     private static final Set<String> IDEMPOTENT = Vocabulary.words(
             "SET SETEX PSETEX MSET HSET HMSET HDEL SADD SREM ZREM PFADD DEL UNLINK EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST XACK XDEL");
+    private static final Set<String> REPLACING = Vocabulary.words("SET SETEX PSETEX MSET DEL UNLINK");
     private static final Set<String> READING = Vocabulary.words(
             "GET MGET EXISTS TTL PTTL TYPE STRLEN HGET HMGET HGETALL HEXISTS HLEN LINDEX LLEN LRANGE SCARD SISMEMBER SMEMBERS XLEN XPENDING XRANGE ZCARD ZRANGE ZRANGEBYSCORE ZSCORE");
 
@@ -111,6 +112,11 @@ final class RedisAdapter extends SystemAdapter {
     @Override
     public boolean isIdempotent(EdgeRequest request) {
         return IDEMPOTENT.contains(request.api());
+    }
+
+    @Override
+    public boolean replacesValue(EdgeRequest request) {
+        return REPLACING.contains(request.api());
     }
 
     @Override

@@ -136,6 +136,13 @@ final class RocketMqAdapter extends SystemAdapter {
     }
 
     @Override
+    public Map<String, String> scatteredKeys() {
+        return KeyPlace.scattered(engine.askMasters(KeyPlace::ofMessages).orElse(List.of()).stream()
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    @Override
     public List<String> factsOfUndoneWork() {
         Stream<String> ofMessages = Stream.of(MessageLedger.LOST, MessageLedger.ABANDONED, MessageLedger.SKIPPED)
                 .flatMap(name -> findings(name).limit(1))

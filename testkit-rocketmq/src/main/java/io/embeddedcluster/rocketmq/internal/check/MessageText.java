@@ -16,7 +16,8 @@ import java.util.zip.InflaterInputStream;
 /** Shows a stored message as its producer has written it. */
 public final class MessageText {
 
-    static final String KEYS = "KEYS";
+    /** The property with the keys of a message. */
+    public static final String KEYS = "KEYS";
 
     private static final int COMPRESSED = 1;
     private static final int LABEL_BYTES = 40;

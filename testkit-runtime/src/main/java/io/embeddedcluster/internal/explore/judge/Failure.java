@@ -34,6 +34,8 @@ public record Failure(
     public enum Fact {
         /** The history has a new finding, a list has a doubled or reordered effect, or an instance has had an effect after another had taken over. */
         WITNESS,
+        /** A write has only come late, and has then replaced the write of another client that its own client had not read. */
+        LATE_WRITE_WON,
         /** The fault has withheld the answer to a write, and the server has answered this write again. */
         WRITE_REPEATED,
         /** A write, an effect or a delivery that is no heartbeat has come more often. */

@@ -7,6 +7,7 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.FAILED_IN_HOLD;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WRITE_WON;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LOUD_START;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.MAY_BE_CLOSED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.ONLY_START_HIT;
@@ -192,7 +193,7 @@ public final class Judge {
             return Result.VIOLATION;
         }
         boolean hasWitness = failure.has(WITNESS) || (failure.has(SURPLUS) && unserved.isEmpty());
-        boolean hasFinished = (!failure.has(WORK_MISSING) || mayNeedLessWork(failure))
+        boolean hasFinished = (!failure.has(WORK_MISSING) || mayNeedLessWork(failure) || failure.has(LATE_WRITE_WON))
                 && !failure.has(CALL_GIVEN_UP)
                 && !(faults == Faults.STILL_LASTED && failure.has(MAY_BE_CLOSED));
         if (hasWitness && hasFinished && !failure.has(DIVERTED)) {
