@@ -69,7 +69,7 @@ final class Clients {
                         if (next != null && sending.isDone(order(next))) {
                             sent.accept(next);
                         }
-                    } catch (MQClientException | MQBrokerException | RemotingException failed) {
+                    } catch (MQClientException | MQBrokerException | RemotingException | IllegalStateException failed) {
                         Thread.sleep(50);
                     }
                 },

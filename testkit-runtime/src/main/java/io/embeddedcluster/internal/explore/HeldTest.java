@@ -44,7 +44,7 @@ final class HeldTest implements AutoCloseable {
         SkippedTime.afterNextWait(test, this::afterWait);
     }
 
-    /** Also holds the test in its first wait after any fault, for as long as a task runs. */
+    /** Also holds the test during each long fault, and in its first wait after any fault for as long as a task runs. */
     void holdOnceFor(Runnable task) {
         afterFault = Optional.of(task);
     }
@@ -88,7 +88,7 @@ final class HeldTest implements AutoCloseable {
     void hold() {
         for (ArmedFault fault : unreleased()) {
             Hit hit = fault.hit().orElseThrow();
-            if (hit.isAtStart() || hit.faultType().has(FaultType.Trait.HOLDS_TEST)) {
+            if (hit.isAtStart() || afterFault.isPresent() || hit.faultType().has(FaultType.Trait.HOLDS_TEST)) {
                 fault.awaitEnd();
                 boolean unusedIsBack = Polling.askEvery(
                         BETWEEN_LOOKS,

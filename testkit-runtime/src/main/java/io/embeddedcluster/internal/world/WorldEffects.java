@@ -185,7 +185,8 @@ final class WorldEffects<T> implements Effects<T> {
             markAsUsed.run();
             List<String> sources =
                     Stream.concat(Stream.of(source), Stream.of(moreSources)).toList();
-            ClusterParts owner = ownerOf(sources);
+            log.awaitFaults();
+ClusterParts owner = ownerOf(sources);
             EventJournal ownersClock = owner.engine().journal();
             EffectQuery query = new EffectQuery(
                     name,

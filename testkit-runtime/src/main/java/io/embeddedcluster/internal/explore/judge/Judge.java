@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.IN_LONG_FAULT;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_DELAYED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_GIVEN_UP;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CHECKED_EARLY;
@@ -75,7 +76,13 @@ public final class Judge {
                 return Result.ASSUMES_TIME;
             }
         }
-        List<Observation> repeats = evidence.repeats();
+        Failure first = failureOf(evidence.first());
+if (first.source() == Source.TEST && first.has(IN_LONG_FAULT)) {
+List<Observation> held = evidence.of(Experiment.HELD_TEST);
+if (held.isEmpty()) { return Experiment.HELD_TEST; }
+if (!failsAlike(held.get(0), evidence)) { return Result.FAULT_LASTED; }
+}
+List<Observation> repeats = evidence.repeats();
         List<Observation> failed = failedRepeats(evidence);
         if (!failed.isEmpty() && hasLateWork(failed.get(0))) {
             List<Observation> held = evidence.of(Experiment.HELD_TEST);
