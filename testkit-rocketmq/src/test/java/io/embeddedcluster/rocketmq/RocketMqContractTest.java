@@ -54,4 +54,9 @@ class RocketMqContractTest extends SystemContract<RocketMqCluster> {
             public void close() {}
         };
     }
+
+    @Override
+    protected boolean hasStartRequests() {
+        return false;
+    }
 }

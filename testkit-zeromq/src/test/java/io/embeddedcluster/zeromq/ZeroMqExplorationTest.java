@@ -274,7 +274,7 @@ class ZeroMqExplorationTest {
     @EmbeddedZeroMq
     static class BindingInstanceTestCase {
 
-        @ExploreTest(except = {"pause", "HANDSHAKE", "MESSAGE", "stall", "silence", "reset", "outage"})
+        @ExploreTest(except = {"pause", "HANDSHAKE", "MESSAGE", "stall", "silence", "reset", "outage", "unnoticed"})
         void test(World world, ZeroMqLink link) {
             Effects<String> served = world.effects("served");
             world.application(

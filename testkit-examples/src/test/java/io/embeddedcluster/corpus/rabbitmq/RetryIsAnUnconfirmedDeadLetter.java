@@ -2,7 +2,6 @@ package io.embeddedcluster.corpus.rabbitmq;
 
 import com.rabbitmq.client.Channel;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
-import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.world.Instance;
 import java.io.IOException;
 import java.util.HashMap;
@@ -24,18 +23,20 @@ class RetryIsAnUnconfirmedDeadLetter extends Shipper {
 
     private final Set<String> tried = ConcurrentHashMap.newKeySet();
 
-@BeforeEach
-void declareQueues(Channel operator) throws IOException {
-declare(operator, "orders", "waiting", Map.of("x-queue-type", isWrong ? "classic" : "quorum"));
-declare(operator, "waiting", "orders", Map.of("x-queue-type", "quorum", "x-message-ttl", 2_000));
-}
+    @BeforeEach
+    void declareQueues(Channel operator) throws IOException {
+        declare(operator, "orders", "waiting", Map.of("x-queue-type", isWrong ? "classic" : "quorum"));
+        declare(operator, "waiting", "orders", Map.of("x-queue-type", "quorum", "x-message-ttl", 2_000));
+    }
 
-private void declare(Channel operator, String queue, String next, Map<String, Object> own) throws IOException {
-Map<String, Object> arguments = new HashMap<>(own);
-arguments.putAll(Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", next));
-if (!isWrong) { arguments.putAll(Map.of("x-dead-letter-strategy", "at-least-once", "x-overflow", "reject-publish")); }
-operator.queueDeclare(queue, true, false, false, arguments);
-}
+    private void declare(Channel operator, String queue, String next, Map<String, Object> own) throws IOException {
+        Map<String, Object> arguments = new HashMap<>(own);
+        arguments.putAll(Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", next));
+        if (!isWrong) {
+            arguments.putAll(Map.of("x-dead-letter-strategy", "at-least-once", "x-overflow", "reject-publish"));
+        }
+        operator.queueDeclare(queue, true, false, false, arguments);
+    }
 
     @Override
     AutoCloseable start(Instance instance, Consumer<String> shipping) {

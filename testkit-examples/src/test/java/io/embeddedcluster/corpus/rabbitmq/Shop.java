@@ -53,10 +53,12 @@ abstract class Shop extends Entry {
 
     private Worker start(Instance instance, Queue<String> outbox) {
         Consumer<String> sent = instance.guard("sent", outbox::remove);
-        AtomicBoolean isReturned = new AtomicBoolean();
+        AtomicBoolean isRefused = new AtomicBoolean();
         Reconnecting client = new Reconnecting(instance, channel -> {
-            channel.addReturnListener(returned -> isReturned.set(true));
+            channel.addReturnListener(returned -> isRefused.set(true));
             if (waitsForConfirms()) {
+                // waitForConfirms of amqp-client can miss a nack that arrives just as it begins.
+                channel.addConfirmListener((tag, multiple) -> {}, (tag, multiple) -> isRefused.set(true));
                 channel.confirmSelect();
             }
         });
@@ -65,10 +67,10 @@ abstract class Shop extends Entry {
                     work(5);
                     String order = outbox.peek();
                     if (order != null) {
-                        isReturned.set(false);
+                        isRefused.set(false);
                         channel.basicPublish(
                                 "shop", "placed", isMandatory(), properties(), order.getBytes(StandardCharsets.UTF_8));
-                        if ((!waitsForConfirms() || channel.waitForConfirms(2_000)) && !isReturned.get()) {
+                        if ((!waitsForConfirms() || channel.waitForConfirms(2_000)) && !isRefused.get()) {
                             sent.accept(order);
                         }
                     }

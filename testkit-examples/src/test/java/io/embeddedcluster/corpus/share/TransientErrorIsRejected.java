@@ -65,8 +65,16 @@ class TransientErrorIsRejected extends ShareEntry {
                 consumer.acknowledge(order, isWrong ? AcknowledgeType.REJECT : AcknowledgeType.RELEASE);
             }
         }
-        if (hasFailed && !isWrong) {
+        while (hasFailed && !isWrong && !isUp(source)) {
             work(BACK_OFF_MILLIS);
+        }
+    }
+
+    private static boolean isUp(DataSource source) {
+        try (Connection connection = source.getConnection()) {
+            return connection.isValid(1);
+        } catch (SQLException down) {
+            return false;
         }
     }
 }

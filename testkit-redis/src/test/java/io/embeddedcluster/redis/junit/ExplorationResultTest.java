@@ -119,7 +119,7 @@ class ExplorationResultTest {
 
     @EmbeddedRedis(cluster = false)
     static class BriefTestCase {
-        @ExploreTest(except = {"answer", "close", "request", "restart"})
+        @ExploreTest(except = {"answer", "close", "request", "restart", "long-", "-of-"})
         void test(World world, RedisClient client) {
             world.effects("greeted").add("anna");
             try {

@@ -116,7 +116,7 @@ class ExploreTestTest {
 
     @EmbeddedRedis(cluster = false)
     static class MarkingTestCase {
-        @ExploreTest
+        @ExploreTest(except = "START")
         void test(World world) {
             Effects<String> done = world.effects("done");
             world.application("worker", 1, instance -> {
@@ -252,7 +252,7 @@ class ExploreTestTest {
 
     @EmbeddedRedis(cluster = false)
     static class HastyTestCase {
-        @ExploreTest(except = {"answer", "close", "lose", "restart"})
+        @ExploreTest(except = {"answer", "close", "request", "restart", "long-", "-of-"})
         void test(RedisCluster redis) {
             redis.await().atMost(Duration.ofSeconds(2)).until("the key is set", () -> {
                 try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
@@ -318,7 +318,7 @@ class ExploreTestTest {
     static class ClosingTestCase {
         @ExploreTest(
                 seconds = 1,
-                except = {"lose", "close", "outage", "restart", "loading"})
+                except = {"lose", "close", "outage", "restart", "loading", "request"})
         void test(RedisCluster redis) throws IOException {
             HostAndPort server = HostAndPort.from(redis.addresses());
             try (Socket application = new Socket(server.getHost(), server.getPort())) {

@@ -185,7 +185,9 @@ class FoundBugsTest {
     @Test
     void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
         assertThat(summary(run(SurplusTestCase.class, ONLY_WARN)))
-                .contains("  violation: kill-instance-after [2]", "EFFECT shipped came 5 times instead of 3");
+                .contains("  violation: kill-instance-after [")
+                // The test can end while its last effect is still open, and the middle call is then the first call.
+                .containsPattern("EFFECT shipped came [45] times instead of 3");
         assertThat(summary(run(HastyTestCase.class, ONLY_WARN)))
                 .contains(
                         " 0 violations, 0 deadlines, ",
@@ -196,7 +198,9 @@ class FoundBugsTest {
     abstract static class Forgetful extends Shop {
         abstract void judge(List<String> seen);
 
-        @ExploreTest(except = {"before", "pause", "add", "restart", "expire", "LRANGE", "then"})
+        @ExploreTest(
+                except = {"START", "IDLE", "unnoticed", "before", "pause", "add", "restart", "expire", "LRANGE", "then"
+                })
         void test(World world) {
             world.application("shipper", 1, instance -> {
                 Consumer<String> ship = instance.guard("shipped", shipped::add);
@@ -295,7 +299,7 @@ class FoundBugsTest {
 
         abstract void judge(World world);
 
-        @ExploreTest(except = {"before", "pause", "add", "restart", "expire", "then"})
+        @ExploreTest(except = {"START", "IDLE", "unnoticed", "before", "pause", "add", "restart", "expire", "then"})
         void test(World world) {
             AtomicInteger starts = new AtomicInteger();
             Effects<String> effects = world.effects("shipped");

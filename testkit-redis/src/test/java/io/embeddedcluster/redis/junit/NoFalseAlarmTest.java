@@ -213,7 +213,7 @@ class NoFalseAlarmTest {
     }
 
     static class DeadLetterTestCase extends Shop {
-        @ExploreTest(except = {"LPOP", "lose", "close", "very", "outage", "restart"})
+        @ExploreTest(except = {"LPOP", "lose", "close", "very", "outage", "restart", "then"})
         void test(RedisCluster redis) {
             every(
                     Duration.ofMillis(100),

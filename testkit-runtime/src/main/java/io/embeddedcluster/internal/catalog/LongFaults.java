@@ -14,6 +14,9 @@ public final class LongFaults {
     /** Longer than Kafka's {@code max.poll.interval.ms}, which runs out while a consumer waits for another system. */
     public static final Duration LONGEST = Duration.ofSeconds(330);
 
+    /** After a long fault, the pause between two tries of a client can have grown to this time, and an old session can last so long. */
+    public static final Duration AFTERMATH = Duration.ofMinutes(1);
+
     private LongFaults() {}
 
     /** {@return a length as the story of a fault has it} */

@@ -214,6 +214,11 @@ public class SystemAdapter {
         return false;
     }
 
+    /** {@return whether the servers have given up a message after timers that are much shorter than in production} */
+    public boolean hasGivenUpEarly() {
+        return false;
+    }
+
     /** {@return for each topic in which the messages of one key lie in several queues, a part of a sentence that says so} */
     public Map<String, String> scatteredKeys() {
         return Map.of();

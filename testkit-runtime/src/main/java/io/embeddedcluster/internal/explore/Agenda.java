@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,7 +36,7 @@ final class Agenda {
     private static final Duration TIME_PER_COST = Duration.ofSeconds(15);
 
     private final EarlierResults earlier;
-    private final Predicate<LaterMoments.SecondFault> isWanted;
+    private final BiPredicate<Case, LaterMoments.SecondFault> isWanted;
     private final List<Case> planned = new ArrayList<>();
     private final List<Case> onErrorPaths = new ArrayList<>();
     private final List<Case> further = new ArrayList<>();
@@ -52,7 +52,7 @@ final class Agenda {
     private int takenCount;
     private boolean hasFind;
 
-    Agenda(Plan plan, EarlierResults earlier, long seed, Predicate<LaterMoments.SecondFault> isWanted) {
+    Agenda(Plan plan, EarlierResults earlier, long seed, BiPredicate<Case, LaterMoments.SecondFault> isWanted) {
         this.earlier = earlier;
         this.isWanted = isWanted;
         plan.all().forEach(each -> names.add(each.name()));
@@ -125,7 +125,7 @@ final class Agenda {
             });
             if (result.result() == Result.PASSED || result.result() == Result.DIVERTED) {
                 observed.secondFaults().stream()
-                        .filter(isWanted)
+                        .filter(second -> isWanted.test(tried.then(second.aim()), second))
                         .forEach(second -> add(tried.then(second.aim()), second));
             }
         });

@@ -2,11 +2,13 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.MomentCounts;
+import io.embeddedcluster.internal.moment.Occurrence;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -26,8 +28,11 @@ record Baselines(Baseline first, Baseline second) implements Serializable {
                         .toList();
     }
 
-    boolean hasMoment(String name) {
-        return both().anyMatch(run -> run.counts().has(name));
+    /** {@return a test of the name of an occurrence} If the subjects of a request differ in each run, a new subject is usual too. */
+    BiPredicate<String, Occurrence> usualMoments() {
+        List<MomentCounts.Moment> shared = moments();
+        return (name, occurrence) -> both().anyMatch(run -> run.counts().has(name))
+                || shared.stream().anyMatch(moment -> occurrence.hasWideName(moment.name()));
     }
 
     /** A slow start of one run must not count. */

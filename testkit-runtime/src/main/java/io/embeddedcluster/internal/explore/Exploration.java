@@ -68,9 +68,9 @@ public record Exploration(
                 plan,
                 earlier,
                 runs.seed(),
-                second -> (skipsTime || !second.needsSkippedTime())
+                (pair, second) -> (skipsTime || !second.needsSkippedTime())
                         && (second.isOnErrorPath() || !spec.endsWithPlan())
-                        && isWanted(new Case(Case.OTHER, List.of(second.aim()))));
+                        && isWanted(pair));
         Search search = new Search(this, agenda, calibrated.way(), baselines, runs, beginNanos);
         search.run();
         List<Summary.Row> rows = Stream.of(

@@ -95,8 +95,10 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                                 hit.isAtStart() && hit.occurrence().instance().isPresent())
                         && !times.stall().isZero());
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
-        facts.put(Fact.IN_LONG_FAULT, hits().anyMatch(Hit::lastsLong) && times.sinceRecovery().isZero());
-facts.put(Fact.RESUMED, times.hasResumed());
+        facts.put(
+                Fact.IN_LONG_FAULT,
+                hits().anyMatch(Hit::lastsLong) && times.sinceRecovery().isZero());
+        facts.put(Fact.RESUMED, times.hasResumed());
         facts.put(
                 Fact.LOUD_START,
                 hits().anyMatch(Hit::isAtStart) && (source == Source.DEAD_INSTANCE || cameOutOfStart()));

@@ -173,7 +173,7 @@ final class FaultRun extends Run {
             log = StepLog.begin(world.moments());
             senders = Senders.begin(world.moments(), baselines.first().counts());
             armed = early == null ? planned.prepareFaults(world.moments()) : early.armed();
-            later = LaterMoments.begin(world.moments(), planned.aims().get(0), armed.get(0), baselines::hasMoment);
+            later = LaterMoments.begin(world.moments(), planned.aims().get(0), armed.get(0), baselines.usualMoments());
             faults = early == null ? armed.stream().map(ArmedFault::arm).toList() : early.faults();
             // No find may depend on late timers.
             clock = new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO);
@@ -191,7 +191,7 @@ final class FaultRun extends Run {
 
         private Duration patience() {
             return hits().stream().anyMatch(Hit::lastsLong)
-                    ? longestTest().plus(LongFaults.LONGEST).plus(HeldTest.LONGEST_BACKOFF)
+                    ? longestTest().plus(LongFaults.LONGEST).plus(LongFaults.AFTERMATH)
                     : longestTest();
         }
 
@@ -353,8 +353,13 @@ final class FaultRun extends Run {
 
         /** {@return the exception with which the run ends} */
         private Throwable fail(Thrown thrown) {
-            String text = Find.consequence(thrown.exception());
-            if (thrown.source() == Source.NO_RESULT) {
+            boolean isUnreal = hits().stream().anyMatch(Hit::lastsLong)
+                    && world.members().stream()
+                            .anyMatch(member -> member.adapter().hasGivenUpEarly());
+            String text = isUnreal
+                    ? "the servers have given up a message during the long fault, but the timers of real servers are longer"
+                    : Find.consequence(thrown.exception());
+            if (isUnreal || thrown.source() == Source.NO_RESULT) {
                 end(Outcome.withoutResult(text));
                 return new Dismissal("no result: " + text);
             }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.moment.ArmedFault;
@@ -9,6 +10,7 @@ import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +20,11 @@ import java.util.stream.Stream;
 
 /**
  * Keeps a test from judging during a long fault, or during a fault at a start. The waits of the test do not count this time, and if no client can work, the
- * thread of the test also stands still. This lasts until the application is back, so the test then has its whole wait. Without an agent, nothing happens.
+ * thread of the test also stands still until the application is back. After a long fault, the waits stay stopped for a minute. Without an agent, nothing happens.
  *
  * <p>Threading: the thread of the test, in the middle of a wait of any library. So the task after a wait must not throw an exception.
  */
 final class HeldTest implements AutoCloseable {
-
-    /** After a long fault, the pause between two tries of a client can have grown to this time. */
-    static final Duration LONGEST_BACKOFF = Duration.ofMinutes(1);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
@@ -34,6 +33,7 @@ final class HeldTest implements AutoCloseable {
     private final List<ArmedFault> armed;
     private final int population;
     private final Map<ArmedFault, Long> releaseNanos = new HashMap<>();
+    private final Set<ArmedFault> awaited = new HashSet<>();
     private Optional<Runnable> afterFault = Optional.empty();
 
     /** @param population the members and sessions of a run without faults */
@@ -88,39 +88,48 @@ final class HeldTest implements AutoCloseable {
     void hold() {
         for (ArmedFault fault : unreleased()) {
             Hit hit = fault.hit().orElseThrow();
-            if (hit.isAtStart() || afterFault.isPresent() || hit.faultType().has(FaultType.Trait.HOLDS_TEST)) {
+            boolean holds =
+                    hit.isAtStart() || afterFault.isPresent() || hit.faultType().has(FaultType.Trait.HOLDS_TEST);
+            if (holds && awaited.add(fault)) {
                 fault.awaitEnd();
                 boolean unusedIsBack = Polling.askEvery(
                         BETWEEN_LOOKS,
                         "the application is back",
-                        LONGEST_BACKOFF,
-                        () -> isOver(fault),
-                        isOver -> isOver);
+                        LongFaults.AFTERMATH,
+                        () -> isBack(fault),
+                        isBack -> isBack);
                 fault.awaitRest();
             }
-            if (isOver(fault)) {
+            if (hit.isAtStart() || isLongOver(fault)) {
                 releaseNanos.put(fault, System.nanoTime());
             }
         }
     }
 
-    private boolean isOver(ArmedFault fault) {
-        if (!fault.hasEnded() || fault.recoveredNanos().isEmpty()) {
-            return fault.hasEnded();
-        }
-        Duration sinceRecovery =
-                Duration.ofNanos(System.nanoTime() - fault.recoveredNanos().getAsLong());
-        return sinceRecovery.compareTo(LONGEST_BACKOFF) >= 0
-                || (population > 0
-                        ? moments.areBack(population)
-                        : moments.sinceProgress().compareTo(sinceRecovery) < 0);
+    private static Duration sinceRecovery(ArmedFault fault) {
+        return Duration.ofNanos(System.nanoTime() - fault.recoveredNanos().orElseThrow());
+    }
+
+    /** A fault that has failed has no recovery. */
+    private static boolean isLongOver(ArmedFault fault) {
+        return fault.hasEnded()
+                && (fault.recoveredNanos().isEmpty() || sinceRecovery(fault).compareTo(LongFaults.AFTERMATH) >= 0);
+    }
+
+    /** The application may only seem to be back, because a server that starts again also counts the members that have gone meanwhile. */
+    private boolean isBack(ArmedFault fault) {
+        return isLongOver(fault)
+                || (fault.hasEnded()
+                        && (population > 0
+                                ? moments.areBack(population)
+                                : moments.sinceProgress().compareTo(sinceRecovery(fault)) < 0));
     }
 
     /** {@return from when a wait of the test has counted again, as {@link System#nanoTime} has it; empty if no fault has stopped the waits} */
     OptionalLong releaseNanos() {
         return stopping()
                 .mapToLong(fault -> releaseNanos.getOrDefault(
-                        fault, fault.recoveredNanos().orElseGet(System::nanoTime) + LONGEST_BACKOFF.toNanos()))
+                        fault, fault.recoveredNanos().orElseGet(System::nanoTime) + LongFaults.AFTERMATH.toNanos()))
                 .max();
     }
 

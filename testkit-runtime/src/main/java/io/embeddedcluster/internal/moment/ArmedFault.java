@@ -282,7 +282,8 @@ public final class ArmedFault implements Moments.Listener {
             wasCheckedEarly = true;
         }
         awaitRest();
-        long beginNanos = recoveredNanos.orElseGet(System::nanoTime);
+        long beginNanos =
+                recoveredNanos.orElseGet(System::nanoTime) + (hit.lastsLong() ? LongFaults.AFTERMATH.toNanos() : 0);
         return Polling.askEvery(
                 BETWEEN_CHECKS,
                 "the missing effects have come",

@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the places for a second fault in a run with one fault: the error paths of the application, and its reconnects. Threading: any thread. */
@@ -36,7 +36,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     private final Moments moments;
     private final ArmedFault.Aim aim;
     private final ArmedFault first;
-    private final Predicate<String> isUsual;
+    private final BiPredicate<String, Occurrence> isUsual;
     private final Map<Place, Integer> counts = new HashMap<>();
     private final Map<FaultType.Side, Integer> countsOfAim = new EnumMap<>(FaultType.Side.class);
     private final Map<Place, Call> later = new LinkedHashMap<>();
@@ -44,7 +44,8 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     private Optional<SecondFault> kill = Optional.empty();
     private Runnable removal = () -> {};
 
-    private LaterMoments(Moments moments, ArmedFault.Aim aim, ArmedFault first, Predicate<String> isUsual) {
+    private LaterMoments(
+            Moments moments, ArmedFault.Aim aim, ArmedFault first, BiPredicate<String, Occurrence> isUsual) {
         this.moments = moments;
         this.aim = aim;
         this.first = first;
@@ -54,9 +55,10 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     /**
      * Begins to listen. Arm the fault afterwards.
      *
-     * @param isUsual whether a run without faults has a moment
+     * @param isUsual whether a run without faults has the moment of an occurrence
      */
-    public static LaterMoments begin(Moments moments, ArmedFault.Aim aim, ArmedFault first, Predicate<String> isUsual) {
+    public static LaterMoments begin(
+            Moments moments, ArmedFault.Aim aim, ArmedFault first, BiPredicate<String, Occurrence> isUsual) {
         LaterMoments listener = new LaterMoments(moments, aim, first, isUsual);
         listener.removal = moments.listen(listener);
         return listener;
@@ -112,7 +114,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
         int number = counts.merge(place, 1, Integer::sum);
         if (first.hit().isPresent()
                 && later.size() < MOST_PLACES
-                && (!occurrence.isWork() || !isUsual.test(place.moment()))) {
+                && (!occurrence.isWork() || !isUsual.test(place.moment(), occurrence))) {
             later.putIfAbsent(place, new Call(occurrence, number));
         }
     }

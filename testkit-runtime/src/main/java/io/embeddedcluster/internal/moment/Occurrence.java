@@ -122,6 +122,11 @@ public record Occurrence(
         return instance.isPresent() ? wideName() : request.api();
     }
 
+    /** {@return whether a moment stands for this request with any subject} */
+    public boolean hasWideName(String moment) {
+        return moment.equals(widestName()) || moment.equals(wideName());
+    }
+
     boolean isOf(String moment) {
         return moment.startsWith(request.api())
                 && (moment.equals(widestName())

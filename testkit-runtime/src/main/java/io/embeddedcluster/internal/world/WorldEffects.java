@@ -186,7 +186,7 @@ final class WorldEffects<T> implements Effects<T> {
             List<String> sources =
                     Stream.concat(Stream.of(source), Stream.of(moreSources)).toList();
             log.awaitFaults();
-ClusterParts owner = ownerOf(sources);
+            ClusterParts owner = ownerOf(sources);
             EventJournal ownersClock = owner.engine().journal();
             EffectQuery query = new EffectQuery(
                     name,

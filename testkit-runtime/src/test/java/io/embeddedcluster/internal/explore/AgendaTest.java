@@ -23,7 +23,7 @@ class AgendaTest {
     }
 
     private static Agenda agenda(List<Case> cases, List<Case> further) {
-        return new Agenda(new Plan(cases, further), EarlierResults.NONE, 1, any -> true);
+        return new Agenda(new Plan(cases, further), EarlierResults.NONE, 1, (pair, second) -> true);
     }
 
     private static Optional<Observed> run(String note, LaterMoments.SecondFault... seconds) {

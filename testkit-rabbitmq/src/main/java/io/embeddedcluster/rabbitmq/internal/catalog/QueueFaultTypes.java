@@ -48,6 +48,9 @@ record QueueFaultTypes(Operator operator) {
     /** Longer than the time for which the tests of a retry let a message wait. */
     private static final Duration WAITING = Duration.ofSeconds(5);
 
+    /** Before this time, a classic queue has not written a rejection to its disk, and would deliver the message again. */
+    private static final Duration SETTLING = Duration.ofMillis(400);
+
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
     List<FaultType> all() {
@@ -204,7 +207,7 @@ record QueueFaultTypes(Operator operator) {
     private void loseWaitingQueue(FaultContext context) {
         context.await(ELECTION_LIMIT, operator.engine()::hasRecovered);
         context.release();
-        context.sleep(CONFIRM);
+        context.sleep(SETTLING);
         Optional<ClusterNode> leader = operator.engine().reader().queues().stream()
                 .map(queue -> operator.engine().queue(queue.name()))
                 .filter(queue -> queue.consumerCount() == 0 && queue.readyCount() > 0)

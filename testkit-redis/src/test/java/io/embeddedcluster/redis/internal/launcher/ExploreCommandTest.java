@@ -153,7 +153,7 @@ class ExploreCommandTest {
     void applicationIsKilledAndItsCrashIsAFind() throws Exception {
         List<String> options = new ArrayList<>(
                 List.of("explore", "--single", "--results", folder.toString(), "--application", line(Fragile.class)));
-        Stream.of("late", "outage", "restart", "loading", "then", "close", "request", "pause", "before")
+        Stream.of("late", "outage", "restart", "loading", "then", "close", "request", "pause", "before", "unnoticed")
                 .forEach(name -> options.addAll(List.of("--except", name)));
 
         Result result = program(options, java(Waiting.class));

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.rocketmq.internal.check.MessageLedger;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.node.NameServerNode;
+import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -133,6 +134,14 @@ final class RocketMqAdapter extends SystemAdapter {
                 ? engine.history().findings().stream()
                         .filter(finding -> finding.name().equals(name))
                 : Stream.empty();
+    }
+
+    @Override
+    public boolean hasGivenUpEarly() {
+        return findings(MessageLedger.ABANDONED).findAny().isPresent()
+                || messageCounts().entrySet().stream()
+                        .anyMatch(topic -> topic.getKey().contains(SystemTopics.DEAD_LETTER_PREFIX)
+                                && topic.getValue().storedCount() > 0);
     }
 
     @Override

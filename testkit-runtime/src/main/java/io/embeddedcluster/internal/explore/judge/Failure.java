@@ -63,8 +63,8 @@ public record Failure(
         /** The test may have closed its application, so silence after the failure says nothing. */
         MAY_BE_CLOSED,
         /** The test has failed during a long fault, so it may have read from a server that was down. */
-IN_LONG_FAULT,
-/** A check of effects has begun while the fault lasted. */
+        IN_LONG_FAULT,
+        /** A check of effects has begun while the fault lasted. */
         CHECKED_EARLY,
         /** The faults have hit only the start of an instance, and were over before the test went on. */
         ONLY_START_HIT,

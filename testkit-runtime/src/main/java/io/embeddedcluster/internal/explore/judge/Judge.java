@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import static io.embeddedcluster.internal.explore.judge.Failure.Fact.IN_LONG_FAULT;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_DELAYED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_GIVEN_UP;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CHECKED_EARLY;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.FAILED_IN_HOLD;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.IN_LONG_FAULT;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WRITE_WON;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LOUD_START;
@@ -77,12 +77,16 @@ public final class Judge {
             }
         }
         Failure first = failureOf(evidence.first());
-if (first.source() == Source.TEST && first.has(IN_LONG_FAULT)) {
-List<Observation> held = evidence.of(Experiment.HELD_TEST);
-if (held.isEmpty()) { return Experiment.HELD_TEST; }
-if (!failsAlike(held.get(0), evidence)) { return Result.FAULT_LASTED; }
-}
-List<Observation> repeats = evidence.repeats();
+        if (first.source() == Source.TEST && first.has(IN_LONG_FAULT)) {
+            List<Observation> held = evidence.of(Experiment.HELD_TEST);
+            if (held.isEmpty()) {
+                return Experiment.HELD_TEST;
+            }
+            if (!failsAlike(held.get(0), evidence)) {
+                return Result.FAULT_LASTED;
+            }
+        }
+        List<Observation> repeats = evidence.repeats();
         List<Observation> failed = failedRepeats(evidence);
         if (!failed.isEmpty() && hasLateWork(failed.get(0))) {
             List<Observation> held = evidence.of(Experiment.HELD_TEST);

@@ -187,13 +187,15 @@ class JudgeTest {
         assertThat(shareOfFinds(rate, rate)).isLessThanOrEqualTo(0.002);
     }
 
-@Test
-void failureDuringALongFaultMustAlsoComeAfterIt() {
-Evidence evidence = of(failed(Source.TEST, Faults.STILL_LASTED, 40, 0, "SURPLUS IN_LONG_FAULT"));
-Observation later = failed(Source.TEST, Faults.WERE_UNDONE, 95, 0, "SURPLUS");
+    @Test
+    void failureDuringALongFaultMustAlsoComeAfterIt() {
+        Evidence evidence = of(failed(Source.TEST, Faults.STILL_LASTED, 40, 0, "SURPLUS IN_LONG_FAULT"));
+        Observation later = failed(Source.TEST, Faults.WERE_UNDONE, 95, 0, "SURPLUS");
 
-assertThat(Judge.confirm(evidence, TWO_PASSED, false)).isEqualTo(Experiment.HELD_TEST);
-assertThat(Judge.confirm(evidence.plus(Experiment.HELD_TEST, PASSED), TWO_PASSED, false)).isEqualTo(Result.FAULT_LASTED);
-assertThat(Judge.confirm(evidence.plus(Experiment.HELD_TEST, later), TWO_PASSED, false)).isEqualTo(Experiment.WATCHED_REPEAT);
-}
+        assertThat(Judge.confirm(evidence, TWO_PASSED, false)).isEqualTo(Experiment.HELD_TEST);
+        assertThat(Judge.confirm(evidence.plus(Experiment.HELD_TEST, PASSED), TWO_PASSED, false))
+                .isEqualTo(Result.FAULT_LASTED);
+        assertThat(Judge.confirm(evidence.plus(Experiment.HELD_TEST, later), TWO_PASSED, false))
+                .isEqualTo(Experiment.WATCHED_REPEAT);
+    }
 }

@@ -98,13 +98,14 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
                         SILENT,
                         node -> faults.clients().from(node).resetSender()),
                 lasting(
-                        FaultType.before(
-                                "outage",
-                                5,
-                                "{node} reset its connections, and refused new connections for five seconds",
-                                ANY_MESSAGE),
-                        OUTAGE,
-                        node -> faults.outage()),
+                                FaultType.before(
+                                        "outage",
+                                        5,
+                                        "{node} reset its connections, and refused new connections for five seconds",
+                                        ANY_MESSAGE.or(FaultType.IDLE::equals)),
+                                OUTAGE,
+                                node -> faults.outage())
+                        .with(FaultType.Trait.SUITS_IDLE_TIME),
                 lasting(
                                 FaultType.before(
                                         "long-outage",
