@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * A rejected order waits in another queue until its time to live is over, and then comes back as a dead letter. Nobody confirms this dead letter. The
- * twin has quorum queues with at-least-once dead letters.
+ * A rejected order waits in another queue until its time to live is over, and then comes back as a dead letter.
+ * The waiting queue asks for no confirm of this dead letter. The twin has quorum queues with at-least-once dead letters.
  *
  * @see <a href="https://github.com/rabbitmq/rabbitmq-server/issues/37">rabbitmq/rabbitmq-server#37</a>
  *     The report differs: one node with classic queues.
