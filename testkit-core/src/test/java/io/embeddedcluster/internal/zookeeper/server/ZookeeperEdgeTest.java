@@ -79,19 +79,29 @@ class ZookeeperEdgeTest {
     }
 
     @Test
-    void aClientWithADroppedRequestKeepsItsSessionAndGetsWatchEvents() throws Exception {
+    void aClientWithADroppedRequestGetsWatchEvents() throws Exception {
         List<String> events = new CopyOnWriteArrayList<>();
+        // A client that has missed its reply connects again, so the observer must be connected before the drop.
+        ZooKeeper observer = observer();
         ZooKeeper client = client(event -> note(events, event));
         client.exists("/seen", true);
+        Once rule = install(Once.onRequest("CREATE", new Verdict.Drop()));
+        CompletableFuture<List<String>> eventsBeforeLoss =
+                createLater(client, PATH).thenApply(code -> List.copyOf(events));
+        await(() -> rule.fired() == 1);
+
+        create(observer, "/seen");
+
+        assertThat(eventsBeforeLoss.get(20, TimeUnit.SECONDS)).contains("NodeCreated /seen");
+    }
+
+    @Test
+    void aClientWithADroppedRequestKeepsItsSession() throws Exception {
+        ZooKeeper client = client(event -> {});
         long session = client.getSessionId();
         install(Once.onRequest("CREATE", new Verdict.Drop()));
-        CompletableFuture<KeeperException.Code> dropped = createLater(client, PATH);
 
-        create(observer(), "/seen");
-
-        await(() -> events.contains("NodeCreated /seen"));
-        assertThat(dropped).isNotDone();
-        assertThat(dropped.get(20, TimeUnit.SECONDS)).isEqualTo(KeeperException.Code.CONNECTIONLOSS);
+        assertThat(createLater(client, PATH).get(20, TimeUnit.SECONDS)).isEqualTo(KeeperException.Code.CONNECTIONLOSS);
         await(() -> client.getState().isConnected());
         assertThat(client.getSessionId()).isEqualTo(session);
     }
