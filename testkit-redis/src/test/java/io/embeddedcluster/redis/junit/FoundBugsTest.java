@@ -185,9 +185,7 @@ class FoundBugsTest {
     @Test
     void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
         assertThat(summary(run(SurplusTestCase.class, ONLY_WARN)))
-                .contains("  violation: kill-instance-after [")
-                // The test can end while its last effect is still open, and the middle call is then the first call.
-                .containsPattern("EFFECT shipped came [45] times instead of 3");
+                .contains("  violation: kill-instance-after [2]", "EFFECT shipped came 5 times instead of 3");
         assertThat(summary(run(HastyTestCase.class, ONLY_WARN)))
                 .contains(
                         " 0 violations, 0 deadlines, ",
@@ -196,6 +194,9 @@ class FoundBugsTest {
 
     /** After each start, the worker ships all orders. */
     abstract static class Forgetful extends Shop {
+        /** Changes only after an effect has ended, so that each run has the same moments. */
+        private volatile int shippedCount;
+
         abstract void judge(List<String> seen);
 
         @ExploreTest(
@@ -210,13 +211,14 @@ class FoundBugsTest {
                         for (String order : client.lrange("orders", 0, -1)) {
                             LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
                             ship.accept(order);
+                            shippedCount = shipped.size();
                         }
                     }
                 });
                 worker.start();
                 return worker::join;
             });
-            world.await().until("enough orders are shipped", () -> shipped.size() >= ORDERS.size());
+            world.await().until("enough orders are shipped", () -> shippedCount >= ORDERS.size());
             judge(List.copyOf(shipped));
         }
     }

@@ -9,7 +9,18 @@ import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +51,53 @@ class FurtherCasesTest {
     @Test
     void eachCallGetsItsFault() {
         assertThat(explore(OneCallTestCase.class)).contains("deadline: lose-request [2]");
+    }
+
+    @Test
+    void killAfterARecoveryTakesTheWorkThatOnlyTheMemoryHas() {
+        assertThat(
+                        summary(
+                                run(
+                                        BufferTestCase.class,
+                                        ONLY_WARN,
+                                        ExplorationSpec.BEYOND_PLAN + "=true",
+                                        "embeddedcluster.explore.except=answer,close,late,outage,restart,pause,add-,before,unnoticed,START,IDLE,EFFECT")))
+                .contains("deadline: lose-request then kill-instance-after");
+    }
+
+    /** After an error, the shipper moves an order from its durable outbox into its memory, and ships this order last. */
+    @EmbeddedRedis(cluster = false)
+    static class BufferTestCase {
+        private final Queue<Integer> outbox = new ConcurrentLinkedQueue<>(List.of(1, 2, 3));
+        private final Set<Integer> shipped = ConcurrentHashMap.newKeySet();
+
+        private boolean ship(Instance instance) throws InterruptedException {
+            Consumer<Integer> take = instance.guard("taken", outbox::remove);
+            Deque<Integer> open = new ArrayDeque<>(outbox);
+            while (!open.isEmpty()) {
+                Thread.sleep(500);
+                int order = open.remove();
+                try (Jedis client =
+                        new Jedis(HostAndPort.from(instance.properties().getProperty("redis.nodes")))) {
+                    client.set("last", "order-" + order);
+                    shipped.add(order);
+                } catch (JedisException failed) {
+                    open.add(order);
+                }
+                take.accept(order);
+            }
+            return true;
+        }
+
+        @ExploreTest
+        void test(World world) {
+            world.application("shipper", 1, instance -> {
+                ExecutorService thread = Executors.newSingleThreadExecutor();
+                Future<?> unusedResult = thread.submit(() -> ship(instance));
+                return thread::shutdownNow;
+            });
+            world.await().until("all orders are shipped", () -> shipped.size() == 3);
+        }
     }
 
     @EmbeddedRedis(cluster = false)

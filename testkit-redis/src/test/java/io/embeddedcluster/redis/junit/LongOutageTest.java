@@ -5,6 +5,7 @@ import static io.embeddedcluster.redis.junit.Explorations.run;
 import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
@@ -51,6 +52,12 @@ class LongOutageTest {
     }
 
     @Test
+    void consumerOfAnotherSystemMeetsAnOutageOfFiveMinutes() {
+        assertThat(summary(run(ConsumerTestCase.class, ONLY_WARN, ONLY_OUTAGES + ",LPOP")))
+                .contains("deadline: very-long-outage", "no node was reachable for 330 seconds");
+    }
+
+    @Test
     void summaryNamesTheKindsThatRealTimeLacks() {
         assertThat(summary(run(LatchTestCase.class, Explorations.WITHOUT_WORKERS, ONLY_OUTAGES)))
                 .contains("long faults and faults at a start, because the cases run in real time")
@@ -72,7 +79,7 @@ class LongOutageTest {
             });
         }
 
-        private boolean write(String address, int tries) throws InterruptedException {
+        final boolean write(String address, int tries) throws InterruptedException {
             for (int count = 0; count < tries; count++) {
                 Thread.sleep(1_000);
                 try (Jedis client = new Jedis(HostAndPort.from(address))) {
@@ -130,6 +137,27 @@ class LongOutageTest {
         @ExploreTest
         void test(World world) {
             startWriter(world, 60);
+            assertThat(written).succeedsWithin(WAIT);
+        }
+    }
+
+    static class ConsumerTestCase extends Writing {
+        @ExploreTest
+        void test(World world, RedisCluster redis) {
+            try (Jedis input = new Jedis(HostAndPort.from(redis.addresses()))) {
+                input.rpush("orders", "coat");
+            }
+            world.link("store", redis.addresses());
+            world.application("writer", 1, instance -> {
+                try (Jedis queue =
+                        new Jedis(HostAndPort.from(instance.properties().getProperty("redis.nodes")))) {
+                    assertThat(queue.lpop("orders")).isEqualTo("coat");
+                }
+                ExecutorService thread = Executors.newSingleThreadExecutor();
+                Future<?> unusedResult =
+                        thread.submit(() -> write(instance.properties().getProperty("link.store"), 200));
+                return thread::shutdownNow;
+            });
             assertThat(written).succeedsWithin(WAIT);
         }
     }

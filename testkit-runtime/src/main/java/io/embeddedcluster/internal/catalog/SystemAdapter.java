@@ -214,9 +214,14 @@ public class SystemAdapter {
         return false;
     }
 
-    /** {@return whether the servers have given up a message after timers that are much shorter than in production} */
-    public boolean hasGivenUpEarly() {
-        return false;
+    /** {@return why a link shows no moments of some connections, as a part of a sentence} */
+    public Optional<String> unreadReason() {
+        return Optional.empty();
+    }
+
+    /** {@return how many messages the servers have given up after timers that are much shorter than in production} */
+    public long givenUpCount() {
+        return 0;
     }
 
     /** {@return for each topic in which the messages of one key lie in several queues, a part of a sentence that says so} */

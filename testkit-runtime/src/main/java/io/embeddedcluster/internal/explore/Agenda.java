@@ -124,15 +124,16 @@ final class Agenda {
                 costs.merge(key, 1.0 + observed.time().dividedBy(TIME_PER_COST), Double::sum);
             });
             if (result.result() == Result.PASSED || result.result() == Result.DIVERTED) {
-                observed.secondFaults().stream()
-                        .filter(second -> isWanted.test(tried.then(second.aim()), second))
-                        .forEach(second -> add(tried.then(second.aim()), second));
+                observed.secondFaults().forEach(second -> add(tried.then(second.aim()), second));
             }
         });
     }
 
     /** Many first faults lead to the same new moment, and one of them is enough. */
     private void add(Case pair, LaterMoments.SecondFault second) {
+        if (!isWanted.test(pair, second)) {
+            return;
+        }
         boolean isNew = learned.size() < MOST_LEARNED
                 && learned.add(
                         pair.moment().equals(second.aim().moment())

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param atRest the work until the application has come to rest
  * @param background the steps, topics and queues that an idle application still adds to, as a heartbeat does; null if the run had no time to learn them
  * @param withoutKills why no fault can kill the application; empty if a fault can
- * @param unusedLinks the links through which no request has passed
+ * @param untriedLinks the links without requests, or with requests that they cannot read, each with its reason
  */
 record Baseline(
         MomentCounts counts,
@@ -34,6 +34,6 @@ record Baseline(
         @Nullable Set<String> background,
         Traces traces,
         String withoutKills,
-        List<String> unusedLinks,
+        List<String> untriedLinks,
         long seed)
         implements Serializable {}

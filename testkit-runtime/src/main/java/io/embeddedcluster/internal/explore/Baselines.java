@@ -71,9 +71,7 @@ record Baselines(Baseline first, Baseline second) implements Serializable {
         return Stream.of(
                         Stream.of("kills and pauses of the application, because " + second.withoutKills())
                                 .filter(any -> !second.withoutKills().isEmpty()),
-                        second.unusedLinks().stream()
-                                .filter(first.unusedLinks()::contains)
-                                .map(link -> "the link " + link + ", because no client has used it"),
+                        second.untriedLinks().stream().filter(first.untriedLinks()::contains),
                         Stream.of("long faults and faults at a start, because the cases run in real time")
                                 .filter(any -> !skipsTime))
                 .flatMap(some -> some)

@@ -118,6 +118,11 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .anyMatch(name -> name.startsWith(StepLog.STALE_WRITE) && isNew(name));
     }
 
+    /** {@return whether the servers have given up more messages} */
+    boolean hasGivenUpMore() {
+        return traces.givenUpCount() > baselines.least(run -> run.traces().givenUpCount());
+    }
+
     /** {@return whether the history has lost an acknowledged write or message} */
     boolean hasLoss() {
         return traces.findings().keySet().stream().anyMatch(name -> name.startsWith("lost-"));

@@ -98,6 +98,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(
                 Fact.IN_LONG_FAULT,
                 hits().anyMatch(Hit::lastsLong) && times.sinceRecovery().isZero());
+        facts.put(Fact.GIVEN_UP_EARLY, hits().anyMatch(Hit::lastsLong) && differences.hasGivenUpMore());
         facts.put(Fact.RESUMED, times.hasResumed());
         facts.put(
                 Fact.LOUD_START,

@@ -353,13 +353,8 @@ final class FaultRun extends Run {
 
         /** {@return the exception with which the run ends} */
         private Throwable fail(Thrown thrown) {
-            boolean isUnreal = hits().stream().anyMatch(Hit::lastsLong)
-                    && world.members().stream()
-                            .anyMatch(member -> member.adapter().hasGivenUpEarly());
-            String text = isUnreal
-                    ? "the servers have given up a message during the long fault, but the timers of real servers are longer"
-                    : Find.consequence(thrown.exception());
-            if (isUnreal || thrown.source() == Source.NO_RESULT) {
+            String text = Find.consequence(thrown.exception());
+            if (thrown.source() == Source.NO_RESULT) {
                 end(Outcome.withoutResult(text));
                 return new Dismissal("no result: " + text);
             }

@@ -160,11 +160,10 @@ public final class QuietRun extends Run {
         }
         Work atRest = Work.of(world, log, System.nanoTime());
         Set<String> background = SkippedTime.hasAgent() && !title.isEmpty() ? background(world, log, atRest) : null;
-        List<String> unusedLinks = world.links().stream()
+        List<String> untriedLinks = world.links().stream()
                 .map(ClusterParts::of)
-                .filter(link -> !(link.engine() instanceof ApplicationEngine)
-                        && log.kinds().stream().noneMatch(kind -> kind.member().equals(link)))
-                .map(link -> link.cluster().nodes().get(0).name())
+                .filter(link -> !(link.engine() instanceof ApplicationEngine))
+                .flatMap(link -> untried(link, log).stream())
                 .toList();
         String withoutKills = !world.moments().applications().isEmpty()
                         || world.moments().killableContext().isPresent()
@@ -182,8 +181,17 @@ public final class QuietRun extends Run {
                 background,
                 traces,
                 withoutKills,
-                unusedLinks,
+                untriedLinks,
                 world.seed());
+    }
+
+    private static Optional<String> untried(ClusterParts link, StepLog log) {
+        String name = "the link " + link.cluster().nodes().get(0).name() + ", because ";
+        boolean hasSteps = log.kinds().stream().anyMatch(kind -> kind.member().equals(link));
+        Optional<String> unread = link.adapter().unreadReason();
+        return hasSteps
+                ? unread.map(reason -> "a part of " + name + reason)
+                : Optional.of(name + unread.orElse("no client has used it"));
     }
 
     /** {@return the steps, topics and queues that still grow while the application is idle; null if the clock does not jump} */

@@ -82,7 +82,7 @@ public final class SummaryFile {
             case REACHED_THE_TEST, START_FAILED, NO_WITNESS -> "REACHED_THE_TEST";
             case JUDGED_EARLY, ASSUMES_TIME, FAULT_LASTED -> "JUDGED_EARLY";
             case NOT_REACHED, NO_TARGET -> "NOT_REACHED";
-            case UNKNOWN, DIVERTED, CUT_SHORT -> "UNKNOWN";
+            case UNKNOWN, DIVERTED, SHORT_TIMERS, CUT_SHORT -> "UNKNOWN";
             case PASSED, NOT_TRIED, SPARED -> result.name();
         };
     }

@@ -21,8 +21,10 @@ import java.util.stream.Collectors;
  *
  * @param findings the story of the first finding of each name and subject, the oldest first; then lost updates and scattered keys
  * @param facts what the servers know about undone work
+ * @param givenUpCount the messages that the servers have given up after their short timers
  */
-record Traces(Map<String, String> findings, Map<String, Shape> lists, List<String> facts) implements Serializable {
+record Traces(Map<String, String> findings, Map<String, Shape> lists, List<String> facts, long givenUpCount)
+        implements Serializable {
 
     /**
      * The effects of one list.
@@ -67,7 +69,10 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
                 lists(world),
                 world.members().stream()
                         .flatMap(member -> member.adapter().factsOfUndoneWork().stream())
-                        .toList());
+                        .toList(),
+                world.members().stream()
+                        .mapToLong(member -> member.adapter().givenUpCount())
+                        .sum());
     }
 
     private static Map<String, Shape> lists(JoinedWorld world) {

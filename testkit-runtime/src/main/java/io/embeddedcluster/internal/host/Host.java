@@ -65,7 +65,7 @@ public interface Host {
         return false;
     }
 
-    /** Runs the action at the end of this run, also after a crash. Only memory outside of the heap needs this. */
+    /** Runs the action at the end of this run, also after a crash. A node needs this only for memory outside of the heap. */
     void whenOver(Runnable action);
 
     /**

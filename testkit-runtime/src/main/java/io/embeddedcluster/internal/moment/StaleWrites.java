@@ -42,7 +42,7 @@ final class StaleWrites {
         for (RequestSubject subject : handled.subjects()) {
             Place place = new Place(handled.member(), subject);
             if (++requestCount > MOST_REQUESTS || guarded.contains(place)) {
-                return;
+                continue;
             }
             Map<String, Read> readers = reads.computeIfAbsent(place, first -> new HashMap<>());
             if (handled.role() == RequestRole.READS) {

@@ -24,7 +24,6 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.host.live.Preloader;
-import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.jms.internal.bridge.Broker;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
@@ -177,14 +176,6 @@ public final class JmsEngine extends LiveEngine {
     /** {@return the cluster that the test has asked for} */
     public ClusterPlan plan() {
         return plan;
-    }
-
-    /** {@return whether the broker with this name refuses clients; empty for another node} */
-    public Optional<Refusal> refusal(String node) {
-        return slots.stream()
-                .filter(slot -> slot.name().value().equals(node))
-                .map(NodeSlot::refusal)
-                .findFirst();
     }
 
     /** {@return the addresses of the brokers} */

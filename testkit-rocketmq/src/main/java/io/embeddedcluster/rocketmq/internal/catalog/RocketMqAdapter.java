@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.rocketmq.internal.check.MessageLedger;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
@@ -136,12 +137,19 @@ final class RocketMqAdapter extends SystemAdapter {
                 : Stream.empty();
     }
 
+    /** The client sends a heartbeat on each new connection. If each connection opened and closed at once, it would connect without a pause. */
     @Override
-    public boolean hasGivenUpEarly() {
-        return findings(MessageLedger.ABANDONED).findAny().isPresent()
-                || messageCounts().entrySet().stream()
-                        .anyMatch(topic -> topic.getKey().contains(SystemTopics.DEAD_LETTER_PREFIX)
-                                && topic.getValue().storedCount() > 0);
+    public Optional<Refusal> refusal(String node) {
+        return engine.refusal(node);
+    }
+
+    @Override
+    public long givenUpCount() {
+        return findings(MessageLedger.ABANDONED).count()
+                + messageCounts().entrySet().stream()
+                        .filter(topic -> topic.getKey().contains(SystemTopics.DEAD_LETTER_PREFIX))
+                        .mapToLong(topic -> topic.getValue().storedCount())
+                        .sum();
     }
 
     @Override

@@ -9,8 +9,10 @@ import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Links;
 import io.embeddedcluster.internal.engine.Processes;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.live.Refusal;
 import io.embeddedcluster.internal.journal.EventJournal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -37,6 +39,14 @@ public abstract class LiveEngine implements Engine {
     @Override
     public final boolean isBooting() {
         return live.slots().stream().anyMatch(NodeSlot::isBooting);
+    }
+
+    /** {@return whether the node with this name refuses clients; empty for another name} */
+    public final Optional<Refusal> refusal(String node) {
+        return live.slots().stream()
+                .filter(slot -> slot.name().value().equals(node))
+                .map(NodeSlot::refusal)
+                .findFirst();
     }
 
     @Override

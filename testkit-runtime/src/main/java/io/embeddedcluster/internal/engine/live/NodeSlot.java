@@ -414,7 +414,7 @@ public final class NodeSlot<P extends NodeProgram> {
         machine.execute(() -> machine.shutPort(number, isShut));
     }
 
-    /** {@return whether a node that shuts its ports refuses clients} */
+    /** {@return whether the node refuses clients} */
     public Refusal refusal() {
         return machine.refusal();
     }

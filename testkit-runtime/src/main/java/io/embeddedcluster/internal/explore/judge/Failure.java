@@ -64,6 +64,8 @@ public record Failure(
         MAY_BE_CLOSED,
         /** The test has failed during a long fault, so it may have read from a server that was down. */
         IN_LONG_FAULT,
+        /** In a run with a long fault, the servers have given up more messages. Their timers are shorter than in production. */
+        GIVEN_UP_EARLY,
         /** A check of effects has begun while the fault lasted. */
         CHECKED_EARLY,
         /** The faults have hit only the start of an instance, and were over before the test went on. */

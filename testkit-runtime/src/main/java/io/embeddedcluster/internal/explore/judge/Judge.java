@@ -5,6 +5,7 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_GIVEN_
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CHECKED_EARLY;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.FAILED_IN_HOLD;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.GIVEN_UP_EARLY;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.IN_LONG_FAULT;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.LATE_WORK;
@@ -178,6 +179,9 @@ public final class Judge {
         }
         if (failure.source() != Source.NO_RESULT && failure.has(HIT_THE_TEST)) {
             return Result.REACHED_THE_TEST;
+        }
+        if (failure.has(GIVEN_UP_EARLY)) {
+            return Result.SHORT_TIMERS;
         }
         if (failure.has(LOUD_START)) {
             return Result.START_FAILED;

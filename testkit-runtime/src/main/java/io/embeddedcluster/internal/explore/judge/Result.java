@@ -18,6 +18,7 @@ public enum Result implements Decision {
     JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),
     ASSUMES_TIME(Category.UNKNOWN, "the test also fails if the request only comes late"),
     DIVERTED(Category.UNKNOWN, "the application moved a message to another place"),
+    SHORT_TIMERS(Category.UNKNOWN, "the servers gave up a message sooner than real servers"),
     CUT_SHORT(Category.UNKNOWN, "the test passed before the fault was over"),
     NO_TARGET(Category.UNKNOWN, "the fault had nothing to act on"),
     NOT_REACHED(Category.UNKNOWN, "the moment did not come in this run"),

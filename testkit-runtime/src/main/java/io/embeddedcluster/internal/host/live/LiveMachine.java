@@ -153,6 +153,8 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
             end(RunEnd.POWER_LOSS);
             throw e;
         }
+        refusal.set(acceptPolicy() == AcceptPolicy.REFUSE);
+        run.whenOver(() -> refusal.set(acceptPolicy() != AcceptPolicy.IGNORE));
         run.dispatch(task);
         if (arePortsShut) { // the node waits for a real server, so the loop has time
             Listener.loadClasses(this, run);
@@ -198,7 +200,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         reopenPorts(done);
     }
 
-    /** {@return whether a node that {@linkplain #shutPorts shuts its ports} refuses clients} */
+    /** {@return whether the node refuses clients} */
     public Refusal refusal() {
         return refusal;
     }

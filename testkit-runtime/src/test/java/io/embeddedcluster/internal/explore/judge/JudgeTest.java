@@ -88,6 +88,7 @@ class JudgeTest {
             MISSING_EFFECT | WERE_UNDONE  | 30 | 30 | DIVERTED                            | DIVERTED
             TEST           | WERE_UNDONE  | 6  | 0  | ONLY_START_HIT WORK_MISSING         | VIOLATION
             TEST           | WERE_UNDONE  | 30 | 25 | ONLY_START_HIT LOUD_START           | START_FAILED
+            MISSING_EFFECT | WERE_UNDONE  | 99 | 30 | GIVEN_UP_EARLY                      | SHORT_TIMERS
             DEAD_INSTANCE  | WERE_UNDONE  | 0  | 0  | LOUD_START                          | START_FAILED
             NO_RESULT      | WERE_UNDONE  | 30 | 30 | WITNESS                             | UNKNOWN
             """)
