@@ -63,6 +63,7 @@
     <qpid.jms.version>2.7.0</qpid.jms.version>
     <rocketmq.client.version>5.5.0</rocketmq.client.version>
     <grpc.version>1.53.0</grpc.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <jeromq.version>0.6.0</jeromq.version>
     <!-- The brokers that testkit-jms brings, and the clients of our own tests. -->
     <artemis.version>2.57.0</artemis.version>
@@ -112,7 +113,7 @@
     <build.failOnWarning>true</build.failOnWarning>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- These tests take long, or need more than a JDK. CONTRIBUTING.md says which stage of .ci/run has them. -->
-    <test.excludedGroups>slow,simulation,seeds,soak,comparison,redis-server,rabbitmq-server,amqp-clients,zeromq-clients,browser,python</test.excludedGroups>
+    <test.excludedGroups>slow,simulation,seeds,soak,comparison,redis-server,rabbitmq-server,amqp-clients,zeromq-clients,sql-servers,browser,python</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
     <test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
     <!-- So many test classes run at a time. -->
@@ -726,6 +727,7 @@
         <module>testkit-jms</module>
         <module>testkit-rocketmq</module>
         <module>testkit-zeromq</module>
+        <module>testkit-sql</module>
         <module>testkit-drop-in</module>
         <module>testkit-all</module>
       </modules>

@@ -76,6 +76,11 @@
       </dependency>
       <dependency>
         <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-drop-in</artifactId>
         <version>${project.version}</version>
       </dependency>

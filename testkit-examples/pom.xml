@@ -59,7 +59,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.15</version>
+      <version>${pgjdbc.version}</version>
       <scope>test</scope>
     </dependency>
 

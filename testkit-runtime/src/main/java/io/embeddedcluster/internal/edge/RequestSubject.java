@@ -13,6 +13,11 @@ public record RequestSubject(String kind, String name) implements Comparable<Req
     private static final Comparator<RequestSubject> ORDER =
             Comparator.comparing(RequestSubject::kind).thenComparing(RequestSubject::name);
 
+    /** {@return a subject whose words directly follow the request in the name of a moment, as in {@code INSERT into orders}} It sorts first. */
+    public static RequestSubject phrase(String words) {
+        return new RequestSubject("", words);
+    }
+
     @Override
     public int compareTo(RequestSubject other) {
         return ORDER.compare(this, other);

@@ -113,11 +113,6 @@ public final class EffectLog implements AutoCloseable {
         return judged.get();
     }
 
-    /** Waits as a check does before it reads. A server that a fault keeps down cannot name its topics. */
-    public void awaitFaults() {
-        watchers.forEach(watcher -> watcher.judge(List::of));
-    }
-
     /** Runs checks that the test has not asked for. Their findings stay out of the reports. */
     public void withoutFindings(Runnable checks) {
         Map<String, List<Finding>> before = Map.copyOf(latestFindings);

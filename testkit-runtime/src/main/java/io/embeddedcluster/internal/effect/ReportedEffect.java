@@ -17,6 +17,9 @@ public record ReportedEffect(String thread, String list, String value, long micr
     /** The function of an effect in a history. */
     public static final String FUNCTION = "effect";
 
+    /** Stands for the thread if a check has read the effect from a store. The effect has then happened at any time before its {@link #micros}. */
+    public static final String STORE = "the query of a check";
+
     /** {@return the text of an effect, however long it is} Bytes have the same text as in a message, and other arrays list their elements. */
     public static String textOf(Object effect) {
         if (effect instanceof byte[] bytes) {

@@ -101,8 +101,8 @@ public record Occurrence(
     }
 
     private String withSubject(RequestSubject subject, UnaryOperator<String> form) {
-        return request.api()
-                + (isEffect() ? " " + subject.name() : " of " + subject.kind() + " " + form.apply(subject.name()));
+        String kind = subject.kind().isEmpty() ? "" : "of " + subject.kind() + " ";
+        return request.api() + " " + (isEffect() ? subject.name() : kind + form.apply(subject.name()));
     }
 
     /** {@return a name for each subject, without the client} */

@@ -23,6 +23,7 @@ import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.EffectsCheck;
 import io.embeddedcluster.world.InstanceFactory;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.ServiceLink;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -268,6 +270,17 @@ public final class JoinedWorld implements World {
         WorldEffects<T> effects = new WorldEffects<>(name, this::members, timeline, beginMicros, effectCounts);
         timeline.start();
         return effects;
+    }
+
+    /** {@return the checks of effects that a store has, such as the rows of a table} Each check reads them again. */
+    public EffectsCheck<String> checkOfStored(String name, Supplier<List<String>> values) {
+        return new WorldEffects<String>(
+                        name,
+                        this::members,
+                        timeline,
+                        beginMicros,
+                        any -> values.get().size())
+                .check(values);
     }
 
     @Override

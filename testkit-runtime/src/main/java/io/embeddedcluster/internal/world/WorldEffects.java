@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.CauseSearch;
+import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.EffectsCheck;
@@ -118,7 +119,12 @@ final class WorldEffects<T> implements Effects<T> {
 
     @Override
     public EffectsCheck<T> check() {
-        return new Checks(Optional.empty(), log.unusedChecks().add(name));
+        return check(List::of);
+    }
+
+    /** @param stored further effects, whose times are unknown */
+    EffectsCheck<T> check(Supplier<List<String>> stored) {
+        return new Checks(Optional.empty(), log.unusedChecks().add(name), stored);
     }
 
     @Override
@@ -130,15 +136,21 @@ final class WorldEffects<T> implements Effects<T> {
 
         private final Optional<Function<Message, Optional<String>>> naming;
         private final Runnable markAsUsed;
+        private final Supplier<List<String>> stored;
 
-        Checks(Optional<Function<Message, Optional<String>>> naming, Runnable markAsUsed) {
+        Checks(
+                Optional<Function<Message, Optional<String>>> naming,
+                Runnable markAsUsed,
+                Supplier<List<String>> stored) {
+            this.stored = stored;
             this.naming = naming;
             this.markAsUsed = markAsUsed;
         }
 
         @Override
         public EffectsCheck<T> namedBy(Function<Message, Optional<T>> effectOf) {
-            return new Checks(Optional.of(message -> effectOf.apply(message).map(ReportedEffect::textOf)), markAsUsed);
+            return new Checks(
+                    Optional.of(message -> effectOf.apply(message).map(ReportedEffect::textOf)), markAsUsed, stored);
         }
 
         @Override
@@ -178,24 +190,36 @@ final class WorldEffects<T> implements Effects<T> {
             }
             EffectQuery query =
                     new EffectQuery(name, guarantee, beginMicros, clock.tick(), FaultTimes.of(timeline::entries));
-            return result("the effects " + causes.name(), effects -> CauseCheck.ofList(query, causes.name(), effects));
+            return result(
+                    "the effects " + causes.name(),
+                    effects -> CauseCheck.ofList(query, causes.name(), withStored(effects)));
+        }
+
+        private List<ReportedEffect> withStored(List<ReportedEffect> reported) {
+            return Stream.concat(
+                            reported.stream(),
+                            stored.get().stream()
+                                    .map(value -> new ReportedEffect(
+                                            ReportedEffect.STORE, name, RecordText.of(value), clock.tick())))
+                    .toList();
         }
 
         private CheckResult ofSources(Guarantee guarantee, String source, String[] moreSources) {
             markAsUsed.run();
             List<String> sources =
                     Stream.concat(Stream.of(source), Stream.of(moreSources)).toList();
-            log.awaitFaults();
-            ClusterParts owner = ownerOf(sources);
-            EventJournal ownersClock = owner.engine().journal();
-            EffectQuery query = new EffectQuery(
-                    name,
-                    guarantee,
-                    ownersClock.microsFrom(clock, beginMicros),
-                    ownersClock.tick(),
-                    new FaultTimes(timeline::entries, micros -> clock.microsFrom(ownersClock, micros)));
             return result(String.join(", ", sources), effects -> {
-                List<ReportedEffect> converted = effects.stream()
+                // Only now is a fault over. A server that is down cannot name its topics.
+                ClusterParts owner = ownerOf(sources);
+                EventJournal ownersClock = owner.engine().journal();
+                EffectQuery query = new EffectQuery(
+                        name,
+                        guarantee,
+                        ownersClock.microsFrom(clock, beginMicros),
+                        ownersClock.tick(),
+                        new FaultTimes(timeline::entries, micros -> clock.microsFrom(ownersClock, micros)));
+
+                List<ReportedEffect> converted = withStored(effects).stream()
                         .map(effect -> effect.at(ownersClock.microsFrom(clock, effect.micros())))
                         .toList();
                 return timeline.onOwnClock(

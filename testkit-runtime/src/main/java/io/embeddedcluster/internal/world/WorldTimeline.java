@@ -105,7 +105,8 @@ public final class WorldTimeline implements Timeline, Journal {
                 .sum();
     }
 
-    void start() {
+    /** Lets all members record their history. */
+    public void start() {
         members.get().forEach(member -> member.history().ifPresent(History::start));
     }
 

@@ -141,8 +141,7 @@ public final class EffectCheck {
 
     private Story aborted(Effect effect, InputRecord record) {
         Reason reason = deliveries.whyAborted(record, effect);
-        String text = had(effect) + " " + Story.at(effect.call()) + ", although its transaction was aborted: "
-                + reason.text();
+        String text = had(effect) + " " + when(effect) + ", although its transaction was aborted: " + reason.text();
         return reason.addTo(story(record, effect, effect, text))
                 .decidedBy(evidence.abortOf(record.log(), record.offset()));
     }
@@ -277,6 +276,9 @@ public final class EffectCheck {
     }
 
     private static String repeated(List<Effect> same) {
+        if (same.get(0).isFromStore()) {
+            return had(same.get(0)) + (same.size() == 2 ? " twice: " : " " + same.size() + " times: ");
+        }
         String times = same.size() == 2 ? " twice, " : " " + same.size() + " times, first ";
         return had(same.get(0)) + times + Story.at(same.get(0).call()) + " and "
                 + Story.at(same.get(1).call()) + ": ";
@@ -423,7 +425,7 @@ public final class EffectCheck {
                 late.record(),
                 ahead.effect(),
                 late.effect(),
-                had(late.effect()) + " " + Story.at(late.effect().call()) + ", after "
+                had(late.effect()) + " " + when(late.effect()) + ", after "
                         + RecordText.quoted(ahead.effect().value()) + ", but its record comes first (" + late.record()
                         + ", before offset " + ahead.record().offset() + "): "
                         + deliveries.whyReordered(late.record(), ahead.record(), late.effect()));
@@ -441,9 +443,12 @@ public final class EffectCheck {
         return RecordText.quoted(name) + " was never " + question.list() + ": ";
     }
 
+    private static String when(Effect effect) {
+        return effect.isFromStore() ? "at an unknown time" : Story.at(effect.call());
+    }
+
     private static Story unmatched(Effect effect, String reason) {
-        return Story.of(
-                "", effect.call(), effect.call(), had(effect) + " " + Story.at(effect.call()) + ", but " + reason);
+        return Story.of("", effect.call(), effect.call(), had(effect) + " " + when(effect) + ", but " + reason);
     }
 
     private static Story story(InputRecord record, Effect one, Effect other, String text) {

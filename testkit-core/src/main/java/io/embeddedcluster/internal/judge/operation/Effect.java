@@ -31,6 +31,11 @@ public record Effect(Call call, String list, String value) implements KafkaOpera
         return all;
     }
 
+    /** {@return whether the time is only that of a check} */
+    public boolean isFromStore() {
+        return call.client().equals(ReportedEffect.STORE);
+    }
+
     @Override
     public void write(OperationWriter out) {
         throw new UnsupportedOperationException("the world stores the effects, not the brokers");

@@ -1,19 +1,19 @@
 package io.embeddedcluster.jms.internal.wire;
 
+import io.embeddedcluster.internal.passage.WaitingBytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of one direction that have arrived and have not passed yet. It changes no byte. */
-final class Frames {
+/** Cuts the bytes of one direction into frames. */
+final class Frames extends WaitingBytes {
 
     /** A larger frame passes as it comes. */
     private static final int MOST_FRAME_BYTES = 128 << 20;
 
     private final boolean isOfClient;
-    private ByteBuffer bytes = ByteBuffer.allocate(0);
 
     Frames(boolean isOfClient) {
         this.isOfClient = isOfClient;
@@ -48,40 +48,14 @@ final class Frames {
         return waiting.remaining() < Integer.BYTES ? 0 : Integer.BYTES + Integer.toUnsignedLong(waiting.getInt(0));
     }
 
-    void add(ByteBuffer more) {
-        int countBytes = more.remaining();
-        if (!bytes.hasRemaining()) {
-            bytes = more.slice();
-            return;
-        }
-        if (bytes.capacity() - bytes.limit() < countBytes) {
-            bytes = ByteBuffer.allocate(2 * bytes.remaining() + countBytes)
-                    .put(bytes)
-                    .flip();
-        }
-        int end = bytes.limit();
-        bytes.limit(end + countBytes).put(end, more, more.position(), countBytes);
-    }
-
-    ByteBuffer waiting() {
-        return bytes.slice();
-    }
-
     /** {@return the next frame, which stays here until {@link #take(int)}; null if it is not complete} */
     @Nullable
     ByteBuffer peek(Protocol protocol) {
+        ByteBuffer bytes = waiting();
         long sizeBytes = bytes.hasRemaining() ? protocol.frameBytes(waiting(), isOfClient) : 0;
         if (sizeBytes < 0 || sizeBytes > MOST_FRAME_BYTES || (sizeBytes == 0 && bytes.remaining() > MOST_FRAME_BYTES)) {
             throw new IllegalArgumentException("a frame is larger than " + MOST_FRAME_BYTES + " bytes");
         }
         return sizeBytes == 0 || sizeBytes > bytes.remaining() ? null : bytes.slice(bytes.position(), (int) sizeBytes);
-    }
-
-    ByteBuffer take(int countBytes) {
-        return take(bytes, countBytes);
-    }
-
-    ByteBuffer takeAll() {
-        return take(bytes.remaining());
     }
 }

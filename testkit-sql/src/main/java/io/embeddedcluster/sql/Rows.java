@@ -1,0 +1,89 @@
+package io.embeddedcluster.sql;
+
+import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
+import io.embeddedcluster.sql.internal.text.SqlScanner;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.text.Verb;
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.world.EffectsCheck;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The committed rows of a query. Each call asks the server again, on a connection that no fault reaches. Threading: any thread but an event loop. */
+public final class Rows {
+
+    private static final int QUERY_SECONDS = 30;
+
+    /** Opens a connection to the server itself. */
+    interface Login {
+        Connection open() throws SQLException;
+    }
+
+    private final JoinedWorld world;
+    private final Login login;
+    private final String query;
+    private final String table;
+
+    Rows(JoinedWorld world, DatabaseUrl url, Login login, String query) {
+        List<SqlStatement> statements =
+                new SqlScanner(url.isMySql(), url.isMySql()).scan(StandardCharsets.UTF_8.encode(query));
+        if (statements.size() != 1 || statements.get(0).verb() != Verb.SELECT) {
+            throw new IllegalArgumentException("query: \"" + query + "\" (expected: one SELECT from a table)");
+        }
+        this.world = world;
+        this.login = login;
+        this.query = query;
+        table = statements.get(0).target();
+        world.timeline().start();
+    }
+
+    /**
+     * Returns the value of each row as a text; {@code "null"} for NULL.
+     *
+     * @throws IllegalArgumentException if the query has several columns
+     * @throws ClusterStateException if the query fails, or takes more than 30 s
+     */
+    public List<String> values() {
+        try (Connection connection = login.open();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            connection.setReadOnly(true);
+            statement.setQueryTimeout(QUERY_SECONDS);
+            try (ResultSet rows = statement.executeQuery(query)) {
+                return values(rows);
+            }
+        } catch (SQLException failure) {
+            // DriverManager repeats the URL, which can have a password.
+            throw new EngineException("the rows of " + table + " cannot be read: "
+                    + String.valueOf(failure.getMessage()).replaceAll("(jdbc:\\w+):\\S*", "$1"));
+        }
+    }
+
+    private List<String> values(ResultSet rows) throws SQLException {
+        if (rows.getMetaData().getColumnCount() != 1) {
+            throw new IllegalArgumentException("query: \"" + query + "\" (expected: one column)");
+        }
+        List<String> values = new ArrayList<>();
+        while (rows.next()) {
+            values.add(String.valueOf(rows.getString(1)));
+        }
+        return values;
+    }
+
+    /** {@return the number of {@link #values}, to wait for the application} */
+    public long count() {
+        return values().size();
+    }
+
+    /** Returns the checks of these rows. The order of the query counts as the order of the effects. If the test calls no check, the test fails at its end. */
+    public EffectsCheck<String> check() {
+        return world.checkOfStored("stored in " + table, this::values);
+    }
+}

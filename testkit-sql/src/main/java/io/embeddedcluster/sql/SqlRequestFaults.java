@@ -1,0 +1,118 @@
+package io.embeddedcluster.sql;
+
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.ForwardingRequestFaults;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.fault.RequestInjector;
+import io.embeddedcluster.sql.internal.link.SqlMoment;
+import io.embeddedcluster.sql.internal.wire.SqlError;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Injects faults into statements or commits. Immutable. Threading: any thread but an event loop. */
+public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFaults> {
+
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)(INSERT|MERGE|COPY)( into [^.,]+)?|(SELECT|DELETE)( from [^.,]+)?|(UPDATE|TRUNCATE)( [^.,]+)?|(SELECT|CALL)( [^.,]+\\(\\))?");
+
+    private final RequestInjector.Plain requests;
+    private final boolean areCommits;
+    private final boolean isMySql;
+
+    SqlRequestFaults(RequestInjector.Plain requests, boolean areCommits, boolean isMySql) {
+        super(requests);
+        this.requests = requests;
+        this.areCommits = areCommits;
+        this.isMySql = isMySql;
+    }
+
+    static Predicate<EdgeRequest> having(String kind, String words) {
+        require(
+                NAME.matcher(words).matches(),
+                "statement: \"" + words
+                        + "\" (expected: a verb, or a name with one table and no schema, such as INSERT into orders, UPDATE stock or CALL ship())");
+        String beginning = words + " ";
+        return request -> request.named(kind).stream()
+                .anyMatch(name -> (name + " ").regionMatches(true, 0, beginning, 0, beginning.length()));
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    /**
+     * Selects the commits of the transactions with this write. Only the last call counts.
+     *
+     * @param write as for {@link SqlFaults#statement}
+     * @throws IllegalArgumentException if the selected requests are no commits
+     */
+    public SqlRequestFaults after(String write) {
+        require(areCommits, "after(…) at a statement (expected: commit().after(…))");
+        return with(about("after", write, having(SqlMoment.COMMITS, write)));
+    }
+
+    /**
+     * Gives up the transaction as the victim of a deadlock. Only a statement that takes a lock counts.
+     *
+     * @throws IllegalArgumentException for commits
+     */
+    public Fault deadlock() {
+        require(!areCommits, "a deadlock at a COMMIT (expected: a statement that takes a lock)");
+        return fail(SqlError.DEADLOCK);
+    }
+
+    /**
+     * Gives up the transaction with SQLSTATE 40001. Only a request whose isolation level has this error counts.
+     *
+     * @throws IllegalArgumentException for MySQL and MariaDB
+     */
+    public Fault serializationFailure() {
+        require(!isMySql, "a serialization failure with MySQL or MariaDB (expected: deadlock())");
+        return fail(SqlError.SERIALIZATION_FAILURE);
+    }
+
+    /** Ends the session instead of serving the request, as an operator or a shutdown does. */
+    public Fault endSession() {
+        return fail(SqlError.ENDED_SESSION);
+    }
+
+    private Fault fail(SqlError error) {
+        return about(
+                        "if",
+                        "possible",
+                        request -> request.named(SqlMoment.ERRORS).contains(error.name()))
+                .answerWithError(error.name());
+    }
+
+    /** Throws an {@link UnsupportedOperationException}, because nothing in production repeats a statement within its session. */
+    @Override
+    public Fault deliverTwice() {
+        throw new UnsupportedOperationException(
+                "a link cannot deliver a statement twice (expected: serveAndReset(), after which the application may repeat it)");
+    }
+
+    @Override
+    public SqlRequestFaults times(int count) {
+        return with(requests.times(count));
+    }
+
+    @Override
+    public SqlRequestFaults onCall(int number) {
+        return with(requests.onCall(number));
+    }
+
+    @Override
+    public SqlRequestFaults withProbability(double probability) {
+        return with(requests.withProbability(probability));
+    }
+
+    private RequestInjector.Plain about(String kind, String name, Predicate<EdgeRequest> isSelected) {
+        return new RequestInjector.Plain(requests.choice().about(kind, name, isSelected));
+    }
+
+    private SqlRequestFaults with(RequestInjector.Plain other) {
+        return new SqlRequestFaults(other, areCommits, isMySql);
+    }
+}

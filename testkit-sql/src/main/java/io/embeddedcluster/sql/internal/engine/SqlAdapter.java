@@ -1,0 +1,135 @@
+package io.embeddedcluster.sql.internal.engine;
+
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.sql.internal.link.SqlMoment;
+import io.embeddedcluster.sql.internal.text.Verb;
+import io.embeddedcluster.sql.internal.wire.SqlError;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The moments and the faults of a database. */
+final class SqlAdapter extends SystemAdapter {
+
+    private static final Set<String> WRITES = Stream.of(Verb.values())
+            .filter(verb -> verb.writes() || verb == Verb.COMMIT)
+            .map(Verb::name)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private final SqlEngine engine;
+    private final ClusterNode node;
+
+    SqlAdapter(SqlEngine engine, ClusterNode node) {
+        super("sql." + node.name() + ".address", () -> List.of(node));
+        this.engine = engine;
+        this.node = node;
+    }
+
+    @Override
+    public Map<String, String> properties(Map<String, Integer> ports) {
+        Map<String, String> all = new LinkedHashMap<>(super.properties(ports));
+        all.put("sql." + node.name() + ".url", engine.url().at(addresses(List.of(node), ports)));
+        return all;
+    }
+
+    @Override
+    public RequestRole role(String api) {
+        return WRITES.contains(api)
+                ? RequestRole.WRITES
+                : api.equals(Verb.SELECT.name()) ? RequestRole.READS : RequestRole.NONE;
+    }
+
+    @Override
+    public boolean startsClient(String api) {
+        return api.equals(Verb.LOGIN.name());
+    }
+
+    @Override
+    public List<String> clientPackages() {
+        return List.of(
+                "org.postgresql.",
+                "com.mysql.",
+                "org.mariadb.",
+                "io.r2dbc.",
+                "com.zaxxer.hikari.",
+                "org.springframework.jdbc.",
+                "java.sql.");
+    }
+
+    /** A fault before the COMMIT undoes a write, so its repetition doubles nothing. */
+    @Override
+    public boolean isIdempotent(EdgeRequest request) {
+        return !commits(request);
+    }
+
+    private static boolean commits(EdgeRequest request) {
+        return !request.named(SqlMoment.COMMITS).isEmpty();
+    }
+
+    @Override
+    public Optional<String> unreadReason() {
+        return engine.unreadReason();
+    }
+
+    @Override
+    public List<FaultType> faultTypes() {
+        return Stream.of(
+                        FaultType.after(
+                                        "lose-answer",
+                                        1,
+                                        "the COMMIT was done, and its answer was lost with the connection to {node}",
+                                        WRITES::contains)
+                                .onlyAt(SqlAdapter::commits)
+                                .decides(new Verdict.Reset()),
+                        FaultType.before(
+                                        "lose-request",
+                                        2,
+                                        "the COMMIT was lost with the connection to {node}",
+                                        WRITES::contains)
+                                .onlyAt(SqlAdapter::commits)
+                                .decides(new Verdict.Reset()),
+                        conflict(
+                                "deadlock",
+                                "{node} chose the transaction as the victim of a deadlock",
+                                SqlError.DEADLOCK,
+                                request -> request.subjects().contains(SqlMoment.SECOND_LOCK)),
+                        conflict(
+                                "serialization-failure",
+                                "{node} could not serialize the transaction",
+                                SqlError.SERIALIZATION_FAILURE,
+                                any -> true),
+                        FaultType.before("end-session", 5, "{node} ended the session", WRITES::contains)
+                                .decides(new Verdict.AnswerWithError(SqlError.ENDED_SESSION.name())),
+                        FaultType.after(
+                                        "read-only",
+                                        4,
+                                        "a failover made the old connections to {node} read-only",
+                                        WRITES::contains)
+                                .onlyAt(SqlAdapter::commits)
+                                .does(context -> engine.failOver()))
+                .map(fault -> fault.with(LEAVES_NO_TRACE))
+                .toList();
+    }
+
+    /** A conflict needs a second writer. */
+    private FaultType conflict(String name, String story, SqlError error, Predicate<EdgeRequest> isLikely) {
+        return FaultType.before(name, 3, story, api -> role(api) != RequestRole.NONE)
+                .onlyAt(isLikely.and(request -> request.named(SqlMoment.ERRORS).contains(error.name())))
+                .decides(new Verdict.AnswerWithError(error.name()))
+                .with(NEEDS_NO_RECONNECT)
+                .does(context -> context.reportTarget(engine.hasSeveralWriters()));
+    }
+}

@@ -1,0 +1,133 @@
+package io.embeddedcluster.sql.internal.engine;
+
+import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.live.DiskPolicy;
+import io.embeddedcluster.internal.engine.live.LiveEngine;
+import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeSlot;
+import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.history.PlainRecording;
+import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.world.Closings;
+import io.embeddedcluster.sql.internal.link.SqlNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Runs one node that passes each connection on to a database. */
+public final class SqlEngine extends LiveEngine {
+
+    private final DatabaseUrl url;
+    private final PlainRecording recording;
+    private final SqlHistory history;
+    private final NodeSlot<SqlNode> slot;
+    private final NodeControl node;
+
+    /**
+     * Starts a link.
+     *
+     * @throws IllegalArgumentException if the host of the URL is unknown
+     */
+    public SqlEngine(String name, DatabaseUrl url, long seed) {
+        this(name, url, url.server(), new LiveNodes(LiveNodes.seedFor(seed)));
+    }
+
+    private SqlEngine(String name, DatabaseUrl url, SqlNode.Server server, LiveNodes live) {
+        super(live);
+        this.url = url;
+        recording = new PlainRecording(journal()::tick);
+        history = new SqlHistory(this, recording);
+        slot = live.add(
+                new NodeName(name),
+                0,
+                new DiskPolicy(DiskSpace.unlimited(), false),
+                host -> new SqlNode(host, server, recording));
+        node = new SlotControl(1, slot);
+        slot.start();
+        live.markUp();
+    }
+
+    /** {@return a new handle with the faults of a database} */
+    public EngineHandle newHandle() {
+        return new EngineHandle(this, (active, nodes) -> new FaultInjector(this, active, nodes) {
+            private final SystemAdapter adapter =
+                    new SqlAdapter(SqlEngine.this, nodes.get().get(0));
+
+            @Override
+            protected SystemAdapter adapter() {
+                return adapter;
+            }
+        });
+    }
+
+    /** {@return the URL of the server} */
+    public DatabaseUrl url() {
+        return url;
+    }
+
+    /** Makes the present connections read-only. */
+    public void failOver() {
+        requireOpen();
+        Optional<Integer> unusedCount = slot.ask("fail over", SqlNode::failOver);
+    }
+
+    boolean hasSeveralWriters() {
+        return slot.ask("count its writers", SqlNode::hasSeveralWriters).orElse(false);
+    }
+
+    /** {@return why the link could not read some connections; empty if it has read all} */
+    Optional<String> unreadReason() {
+        return slot.ask("list what it has not read", SqlNode::unreadFeatures)
+                .filter(features -> !features.isEmpty())
+                .map(features -> "connections with " + String.join(" or ", features) + " pass as bytes");
+    }
+
+    @Override
+    public String name() {
+        return "SQL link";
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(
+                NodeCapability.LINK_FAULTS, NodeCapability.REQUEST_FAULTS, NodeCapability.EVENTS, NodeCapability.CHECK);
+    }
+
+    @Override
+    public List<NodeControl> nodes() {
+        return List.of(node);
+    }
+
+    @Override
+    public CheckResult check() {
+        return new CheckResult(List.of(), node.name() + ": " + unreadReason().orElse("no connection passes as bytes"));
+    }
+
+    @Override
+    public boolean hasHistory() {
+        return true;
+    }
+
+    @Override
+    public History history() {
+        return history;
+    }
+
+    @Override
+    protected void forgetLosses() {
+        history.forgetFindings();
+    }
+
+    @Override
+    protected void closeNodes() {
+        Closings.runAll(List.of(super::closeNodes, recording::close));
+    }
+}

@@ -1,0 +1,154 @@
+package io.embeddedcluster.sql.internal.link;
+
+import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.sql.internal.text.Verb;
+import io.embeddedcluster.sql.internal.wire.Protocol;
+import io.embeddedcluster.sql.internal.wire.Request;
+import io.embeddedcluster.sql.internal.wire.Session;
+import io.embeddedcluster.sql.internal.wire.SqlError;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One request on its way through the edge to the server, and its answer on the way back. It writes the history. */
+public final class Exchange {
+
+    /** The detail of a COMMIT that has stored nothing, although its answer has no error. */
+    public static final String ROLLED_BACK = "result=rolled-back";
+
+    private final SqlConnection connection;
+    private final SqlNode node;
+    private final Protocol protocol;
+    private final Request request;
+    private final boolean isTransactionLost;
+    private long beginMicros;
+
+    Exchange(SqlConnection connection, Request request) {
+        this.connection = connection;
+        this.request = request;
+        node = connection.node;
+        protocol = connection.protocol;
+        isTransactionLost = connection.transaction.isLost();
+    }
+
+    void begin() {
+        SqlMoment moment = connection.transaction.momentOf(request);
+        if (moment == null) {
+            serve(() -> connection.transaction.answered(request));
+            return;
+        }
+        if (moment.writes()) {
+            node.noteWriter(connection.peer());
+        }
+        if (node.history.isOn()) {
+            beginMicros = node.history.tick();
+            node.history.begin(this, operation(moment, "", Outcome.INFO));
+        }
+        if (node.host.edge().rules() == null) {
+            serve(() -> answered(moment, null));
+            return;
+        }
+        Optional<ByteBuffer> question =
+                moment.writes() || moment.statement().waitsForRows() ? protocol.question() : Optional.empty();
+        askHidden(question.stream().toList(), () -> admit(moment));
+    }
+
+    private void admit(SqlMoment moment) {
+        EdgeRequest atEdge = moment.atEdge(connection.peer(), request, protocol);
+        connection.flush();
+        connection
+                .passage(() -> serve(() -> answered(moment, atEdge)), error -> fail(moment, error))
+                .admit(atEdge);
+    }
+
+    /** A client can reset its settings, so each transaction of an old connection is made read-only again. */
+    private void serve(Runnable then) {
+        Session session = protocol.session();
+        boolean needsSetting = connection.isOlderThanFailover()
+                && session.isLoggedIn()
+                && !session.isInTransaction()
+                && !request.statements().isEmpty();
+        askHidden(
+                needsSetting ? List.of(protocol.makeReadOnly()) : List.of(),
+                () -> connection.ask(request.bytes(), false, then));
+    }
+
+    private void askHidden(List<ByteBuffer> requests, Runnable then) {
+        if (requests.isEmpty()) {
+            then.run();
+        } else {
+            connection.ask(requests.get(0), true, () -> askHidden(requests.subList(1, requests.size()), then));
+        }
+    }
+
+    private void fail(SqlMoment moment, SqlError error) {
+        Protocol.Detour detour = protocol.fail(request, moment.statement(), error);
+        askHidden(detour.hidden(), () -> {
+            if (detour.isLastForServer()) {
+                connection.ask(detour.last(), false, () -> answered(moment, null));
+            } else if (error == SqlError.ENDED_SESSION) {
+                connection.answer(detour.last());
+                connection.flush();
+                connection.close("a fault has ended the session");
+            } else {
+                connection.answer(detour.last());
+                answered(moment, null);
+            }
+        });
+    }
+
+    /** @param atEdge null if no rule decides about the answer */
+    private void answered(SqlMoment moment, @Nullable EdgeRequest atEdge) {
+        Session session = protocol.session();
+        boolean isCommit = moment.statement().verb() == Verb.COMMIT;
+        boolean isRolledBack =
+                isCommit && isTransactionLost && request.statements().size() == 1;
+        boolean hasFailed = !session.sqlState().isEmpty();
+        boolean hasActed = connection.transaction.hasActed(moment.statement());
+        connection.transaction.answered(request);
+        String detail = hasFailed
+                ? "error=" + session.sqlState()
+                : isRolledBack ? ROLLED_BACK : isCommit ? "result=committed" : "rows=" + session.rowCount();
+        Runnable delivery = () -> {
+            if (node.history.isOn()) {
+                node.history.end(
+                        this,
+                        operation(
+                                moment,
+                                detail,
+                                !connection.hasClient() ? Outcome.INFO : hasFailed ? Outcome.FAIL : Outcome.OK));
+            }
+            connection.flush();
+        };
+        if (atEdge == null) {
+            delivery.run();
+            return;
+        }
+        node.history.update(this, operation(moment, detail, Outcome.INFO));
+        connection
+                .passage(delivery, error -> {
+                    throw new IllegalStateException(
+                            "the server has served the request, so " + error + " would be false");
+                })
+                .release(
+                        hasFailed || isRolledBack
+                                ? moment.failed(atEdge, hasFailed ? "with an error" : "as a rollback")
+                                : hasActed ? atEdge : atEdge.inVain());
+    }
+
+    private List<Operation> operation(SqlMoment moment, String detail, Outcome outcome) {
+        return List.of(new Operation(
+                connection.peer(),
+                node.host.name().value(),
+                moment.statement().verb().name().toLowerCase(Locale.ROOT),
+                moment.object(),
+                detail,
+                outcome,
+                beginMicros,
+                outcome == Outcome.INFO ? beginMicros : node.history.tick()));
+    }
+}

@@ -1,0 +1,333 @@
+package io.embeddedcluster.sql.internal.link;
+
+import io.embeddedcluster.internal.host.Stream;
+import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.passage.Passage;
+import io.embeddedcluster.internal.passage.WaitingBytes;
+import io.embeddedcluster.sql.internal.wire.MySqlProtocol;
+import io.embeddedcluster.sql.internal.wire.PostgresProtocol;
+import io.embeddedcluster.sql.internal.wire.Protocol;
+import io.embeddedcluster.sql.internal.wire.Request;
+import io.embeddedcluster.sql.internal.wire.SqlError;
+import io.embeddedcluster.sql.internal.wire.UnreadableException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Moves the bytes of one connection. The server gets the next request only when the client has got the last answer. */
+final class SqlConnection {
+
+    /** The link reads no more if so many bytes wait behind a request or an answer. */
+    private static final int MOST_WAITING_BYTES = 4 << 20;
+
+    /** After a client has left, the link waits so long for the outcome of its last requests. */
+    private static final Duration LINGER = Duration.ofSeconds(1);
+
+    /** What the link does with new bytes. */
+    private enum Mode {
+        CONNECTING,
+        READS,
+        HOLDS,
+        LOSES,
+        PASSES_BYTES,
+        ENDED
+    }
+
+    final SqlNode node;
+    final Protocol protocol;
+    final Transaction transaction;
+    private final Stream client;
+    private final int failoverCount;
+    private final WaitingBytes ofClient = new WaitingBytes();
+    private final WaitingBytes ofServer = new WaitingBytes();
+    private final List<ByteBuffer> forClient = new ArrayList<>();
+    private @Nullable Stream server;
+    private Mode mode = Mode.CONNECTING;
+    private @Nullable Exchange exchange;
+
+    /** Null if the server owes no answer. */
+    private @Nullable Runnable whenAnswered;
+
+    private boolean isAnswerHidden;
+    private boolean hasClientLeft;
+    private boolean hasServerLeft;
+    private boolean isLingering;
+    private boolean isAdvancing;
+    private Runnable whenClientLeaves = () -> {};
+
+    SqlConnection(SqlNode node, Stream client) {
+        this.node = node;
+        this.client = client;
+        failoverCount = node.failoverCount();
+        protocol = node.server.isMySql()
+                ? new MySqlProtocol(node.server.allowsTls())
+                : new PostgresProtocol(node.server.allowsTls(), client::send);
+        transaction = new Transaction(node.host.name().value(), protocol.session());
+    }
+
+    /** Connects to the server, and returns the handler of the client. */
+    StreamHandler open() {
+        client.reading(false);
+        server = node.host
+                .network()
+                .connect(node.server.address(), node.server.port(), new End(ofServer, () -> hasServerLeft = true));
+        return new End(ofClient, () -> {
+            hasClientLeft = true;
+            whenClientLeaves.run();
+        });
+    }
+
+    private Stream server() {
+        return Objects.requireNonNull(server);
+    }
+
+    String peer() {
+        return client.peer();
+    }
+
+    boolean hasClient() {
+        return !hasClientLeft;
+    }
+
+    boolean isOlderThanFailover() {
+        return failoverCount < node.failoverCount();
+    }
+
+    private void advance() {
+        advanceAfter(() -> {});
+    }
+
+    /** A stream can report an event in the middle of a send. Such an event must wait until the present step has ended. */
+    private void advanceAfter(Runnable step) {
+        if (isAdvancing) {
+            node.host.execute(() -> advanceAfter(step));
+            return;
+        }
+        isAdvancing = true;
+        step.run();
+        move();
+        isAdvancing = false;
+    }
+
+    private void move() {
+        boolean hasMoved = true;
+        while (mode == Mode.READS && hasMoved) {
+            hasMoved = readServer() || readClient();
+        }
+        switch (mode) {
+            case READS -> flush();
+            case PASSES_BYTES -> {
+                flush();
+                pass(ofServer, client);
+                pass(ofClient, server());
+            }
+            case LOSES -> {
+                ofClient.takeAll();
+                ofServer.takeAll();
+            }
+            case CONNECTING, HOLDS, ENDED -> {}
+        }
+        passEnds();
+        if (mode != Mode.ENDED && mode != Mode.CONNECTING) {
+            boolean isBusy = mode == Mode.HOLDS || (whenAnswered != null && !protocol.wantsParts());
+            client.reading(server().isWritable() && !(isBusy && ofClient.sizeBytes() > MOST_WAITING_BYTES));
+            server().reading((hasClientLeft || client.isWritable())
+                    && !(mode == Mode.HOLDS && ofServer.sizeBytes() > MOST_WAITING_BYTES));
+        }
+    }
+
+    private static void pass(WaitingBytes bytes, Stream target) {
+        if (bytes.sizeBytes() > 0) {
+            target.send(bytes.takeAll());
+        }
+    }
+
+    /** A held request still reaches the server after its client has left. */
+    private void passEnds() {
+        if (mode == Mode.HOLDS) {
+            return;
+        }
+        if (hasServerLeft || (hasClientLeft && (whenAnswered == null || protocol.wantsParts()))) {
+            end(Stream::close);
+        } else if (hasClientLeft && !isLingering) {
+            isLingering = true;
+            node.host.timers().schedule(LINGER, () -> {
+                isLingering = false;
+                if (mode == Mode.READS) {
+                    pass(ofClient, server());
+                    end(Stream::close);
+                }
+            });
+        }
+    }
+
+    private boolean readServer() {
+        Runnable next = whenAnswered;
+        if (next != null && protocol.isAnswered()) {
+            whenAnswered = null;
+            isAnswerHidden = false;
+            next.run();
+            return true;
+        }
+        ByteBuffer message = read(protocol::nextMessage, ofServer);
+        if (message != null && (!isAnswerHidden || protocol.isUnasked(message))) {
+            forClient.add(message);
+        }
+        return message != null || mode != Mode.READS;
+    }
+
+    private boolean readClient() {
+        if (whenAnswered != null) {
+            ByteBuffer part = read(protocol::nextPart, ofClient);
+            if (part != null) {
+                server().send(part);
+            }
+            return part != null;
+        }
+        Request request = read(protocol::nextRequest, ofClient);
+        if (request != null) {
+            flush();
+            exchange = new Exchange(this, request);
+            exchange.begin();
+        }
+        return request != null;
+    }
+
+    private <T> @Nullable T read(Function<WaitingBytes, @Nullable T> reader, WaitingBytes bytes) {
+        try {
+            return bytes.sizeBytes() == 0 ? null : reader.apply(bytes);
+        } catch (UnreadableException unread) {
+            node.noteUnread(peer(), String.valueOf(unread.getMessage()));
+            mode = Mode.PASSES_BYTES;
+        } catch (IllegalArgumentException malformed) {
+            close(String.valueOf(malformed.getMessage()));
+        } catch (BufferUnderflowException | IndexOutOfBoundsException truncated) {
+            close("a message ends too early");
+        }
+        return null;
+    }
+
+    /** Sends a request to the server. The end of the answer waits for {@link #flush}. */
+    void ask(ByteBuffer request, boolean isHidden, Runnable then) {
+        protocol.expectAnswer(request);
+        isAnswerHidden = isHidden;
+        whenAnswered = then;
+        server().send(request.duplicate());
+    }
+
+    /** Sends a message to the client, as if the server had sent it. */
+    void answer(ByteBuffer message) {
+        WaitingBytes bytes = new WaitingBytes();
+        bytes.add(message);
+        Optional.ofNullable(protocol.nextMessage(bytes)).ifPresent(forClient::add);
+    }
+
+    void flush() {
+        if (!forClient.isEmpty()) {
+            client.send(forClient.toArray(ByteBuffer[]::new));
+            forClient.clear();
+        }
+    }
+
+    void close(String reason) {
+        node.host.journal().record("connection-ended", "peer=" + peer() + " reason=" + reason);
+        end(Stream::close);
+    }
+
+    private void end(Consumer<Stream> ending) {
+        if (mode != Mode.ENDED) {
+            mode = Mode.ENDED;
+            Optional.ofNullable(exchange).ifPresent(node.history::giveUp);
+            ending.accept(client);
+            ending.accept(server());
+        }
+    }
+
+    /** {@return the way of a request or an answer through the edge} */
+    Passage passage(Runnable passing, Consumer<SqlError> failing) {
+        return new Passage(node.host) {
+            @Override
+            protected void pass() {
+                passing.run();
+            }
+
+            @Override
+            protected void refuse(String error) {
+                failing.accept(SqlError.valueOf(error));
+            }
+
+            @Override
+            protected void stop(boolean isForEver) {
+                mode = isForEver ? Mode.LOSES : Mode.HOLDS;
+            }
+
+            @Override
+            protected void goOn() {
+                whenClientLeaves = () -> {};
+                mode = Mode.READS;
+                advanceAfter(passing);
+            }
+
+            /** Only a held answer may go on early. */
+            @Override
+            protected void onDisconnect(Runnable task) {
+                if (!forClient.isEmpty()) {
+                    whenClientLeaves = task;
+                    if (hasClientLeft) {
+                        task.run();
+                    }
+                }
+            }
+
+            @Override
+            protected void reset() {
+                end(Stream::reset);
+            }
+
+            @Override
+            protected void close(String reason) {
+                SqlConnection.this.close(reason);
+            }
+        };
+    }
+
+    private final class End implements StreamHandler {
+        private final WaitingBytes waiting;
+        private final Runnable whenClosed;
+
+        End(WaitingBytes waiting, Runnable whenClosed) {
+            this.waiting = waiting;
+            this.whenClosed = whenClosed;
+        }
+
+        @Override
+        public void onOpen() {
+            mode = Mode.READS;
+            advance();
+        }
+
+        @Override
+        public void onBytes(ByteBuffer bytes) {
+            waiting.add(bytes);
+            advance();
+        }
+
+        @Override
+        public void onWritable() {
+            advance();
+        }
+
+        @Override
+        public void onClosed(String reason) {
+            whenClosed.run();
+            advance();
+        }
+    }
+}

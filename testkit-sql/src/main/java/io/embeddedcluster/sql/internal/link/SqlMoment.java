@@ -1,0 +1,62 @@
+package io.embeddedcluster.sql.internal.link;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.text.Verb;
+import io.embeddedcluster.sql.internal.wire.Protocol;
+import io.embeddedcluster.sql.internal.wire.Request;
+import io.embeddedcluster.sql.internal.wire.SqlError;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The meaning of one request.
+ *
+ * @param statement the most important statement: a COMMIT, or else the first write, or else the first read
+ * @param object the words after the verb in the name of the moment
+ * @param committed the writes that the request makes durable
+ * @param holdsLocks whether earlier statements of the transaction have locked rows
+ */
+public record SqlMoment(SqlStatement statement, String object, List<SqlStatement> committed, boolean holdsLocks) {
+
+    /** The kind of the subjects that name the statements of a request. */
+    public static final String RUNS = "statement";
+
+    /** The kind of the subjects that name the {@link #committed} writes. */
+    public static final String COMMITS = "commit";
+
+    /** The kind of the subjects that name each {@link SqlError} which is possible. */
+    public static final String ERRORS = "error";
+
+    /** The request has this subject if it can wait for a lock while its transaction holds another lock. */
+    public static final RequestSubject SECOND_LOCK = new RequestSubject("lock", "second");
+
+    boolean writes() {
+        return statement.verb().writes() || statement.verb() == Verb.COMMIT;
+    }
+
+    EdgeRequest atEdge(String peer, Request request, Protocol protocol) {
+        SortedSet<RequestSubject> subjects = new TreeSet<>(Set.of(RequestSubject.phrase(object)));
+        request.statements().forEach(each -> subjects.add(new RequestSubject(RUNS, each.words())));
+        committed.forEach(each -> subjects.add(new RequestSubject(COMMITS, each.words())));
+        Stream.of(SqlError.values())
+                .filter(error -> protocol.canFail(request, statement, error))
+                .forEach(error -> subjects.add(new RequestSubject(ERRORS, error.name())));
+        if (holdsLocks && statement.waitsForRows()) {
+            subjects.add(SECOND_LOCK);
+        }
+        return new EdgeRequest(statement.verb().name(), peer, "", 0, subjects, false);
+    }
+
+    /** {@return a request after its failure} It has committed nothing, and must not count as the usual step, so its name gets further words. */
+    EdgeRequest failed(EdgeRequest atEdge, String how) {
+        SortedSet<RequestSubject> subjects = new TreeSet<>(atEdge.subjects());
+        subjects.removeIf(subject -> !subject.kind().equals(RUNS));
+        subjects.add(RequestSubject.phrase(object + " " + how));
+        return new EdgeRequest(atEdge.api(), atEdge.peer(), "", 0, subjects, false);
+    }
+}

@@ -1,0 +1,76 @@
+package io.embeddedcluster.sql.internal.link;
+
+import io.embeddedcluster.internal.engine.live.NodeProgram;
+import io.embeddedcluster.internal.history.PlainRecording;
+import io.embeddedcluster.internal.host.Host;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Passes each connection on to the database. */
+public final class SqlNode implements NodeProgram {
+
+    final Host host;
+    final Server server;
+    final PlainRecording history;
+    private final SortedSet<String> unreadFeatures = new TreeSet<>();
+    private final Set<String> firstWriters = new LinkedHashSet<>();
+    private int failoverCount;
+
+    /**
+     * The database behind a link.
+     *
+     * @param allowsTls whether clients may use TLS, which the link cannot read
+     */
+    public record Server(String address, int port, boolean isMySql, boolean allowsTls) {}
+
+    /** Makes a node that does not listen yet. */
+    public SqlNode(Host host, Server server, PlainRecording history) {
+        this.host = host;
+        this.server = server;
+        this.history = history;
+    }
+
+    @Override
+    public void start() {
+        host.network().listen(client -> new SqlConnection(this, client).open());
+    }
+
+    /** Makes the present connections read-only, and returns how often this has happened. */
+    public int failOver() {
+        host.journal().record("connections-read-only", "reason=failover");
+        return ++failoverCount;
+    }
+
+    int failoverCount() {
+        return failoverCount;
+    }
+
+    void noteUnread(String peer, String feature) {
+        unreadFeatures.add(feature);
+        host.journal().record("connection-unreadable", "peer=" + peer + " reason=" + feature);
+    }
+
+    /** {@return why connections have passed as bytes, as in {@code TLS}} */
+    public List<String> unreadFeatures() {
+        return List.copyOf(unreadFeatures);
+    }
+
+    void noteWriter(String peer) {
+        if (!hasSeveralWriters()) {
+            firstWriters.add(peer);
+        }
+    }
+
+    /** {@return whether two connections have sent writes} */
+    public boolean hasSeveralWriters() {
+        return firstWriters.size() > 1;
+    }
+
+    @Override
+    public void shutdown(Runnable done) {
+        done.run();
+    }
+}

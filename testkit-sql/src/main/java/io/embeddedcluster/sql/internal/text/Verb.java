@@ -1,0 +1,28 @@
+package io.embeddedcluster.sql.internal.text;
+
+/** What a statement does. */
+public enum Verb {
+    SELECT,
+    INSERT,
+    UPDATE,
+    DELETE,
+    MERGE,
+    COPY,
+    TRUNCATE,
+    CALL,
+    BEGIN,
+    COMMIT,
+    ROLLBACK,
+    /** A client connects. */
+    LOGIN,
+    /** A setting, a health check, a look at the catalog, or a change of the schema. */
+    OTHER;
+
+    /** {@return whether the statement can change rows} */
+    public boolean writes() {
+        return switch (this) {
+            case INSERT, UPDATE, DELETE, MERGE, COPY, TRUNCATE, CALL -> true;
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,79 @@
+package io.embeddedcluster.sql.internal.wire;
+
+import io.embeddedcluster.internal.passage.WaitingBytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The messages of PostgreSQL after the first: a type, a length that counts itself, and a body. */
+final class PostgresMessages {
+
+    static final int HEAD_BYTES = 5;
+
+    private PostgresMessages() {}
+
+    /** {@return the size of the message at an index; 0 if it is not complete} */
+    static int sizeAt(ByteBuffer bytes, int index) {
+        if (bytes.limit() - index < HEAD_BYTES) {
+            return 0;
+        }
+        int sizeBytes = Protocol.checkedSize(1 + Integer.toUnsignedLong(bytes.getInt(index + 1)), HEAD_BYTES);
+        return sizeBytes > bytes.limit() - index ? 0 : sizeBytes;
+    }
+
+    static @Nullable ByteBuffer take(WaitingBytes bytes) {
+        int sizeBytes = sizeAt(bytes.waiting(), 0);
+        return sizeBytes == 0 ? null : bytes.take(sizeBytes);
+    }
+
+    /** {@return the bytes until the next zero, at their old indexes} The body is then behind this zero. */
+    static ByteBuffer field(ByteBuffer body) {
+        int end = body.position();
+        while (body.get(end) != 0) {
+            end++;
+        }
+        ByteBuffer field = body.duplicate().limit(end);
+        body.position(end + 1);
+        return field;
+    }
+
+    static String text(ByteBuffer body) {
+        return StandardCharsets.ISO_8859_1.decode(field(body)).toString();
+    }
+
+    static ByteBuffer of(char type, String body) {
+        return ByteBuffer.allocate(HEAD_BYTES + body.length())
+                .put((byte) type)
+                .putInt(Integer.BYTES + body.length())
+                .put(body.getBytes(StandardCharsets.ISO_8859_1))
+                .flip();
+    }
+
+    static ByteBuffer error(String severity, String sqlState, String message) {
+        return of('E', "S" + severity + "\0V" + severity + "\0C" + sqlState + "\0M" + message + "\0\0");
+    }
+
+    static ByteBuffer execute(String portal) {
+        return of('E', portal + "\0".repeat(1 + Integer.BYTES));
+    }
+
+    /** A simple query would destroy the unnamed statement of the client. */
+    static ByteBuffer query(String sql) {
+        String name = "embedded_cluster";
+        return join(
+                of('P', name + "\0" + sql + "\0".repeat(1 + Short.BYTES)),
+                of('B', name + "\0" + name + "\0".repeat(1 + 3 * Short.BYTES)),
+                execute(name),
+                of('C', "P" + name + "\0"),
+                of('C', "S" + name + "\0"),
+                of('S', ""));
+    }
+
+    static ByteBuffer join(ByteBuffer... parts) {
+        ByteBuffer all = ByteBuffer.allocate(
+                Stream.of(parts).mapToInt(ByteBuffer::remaining).sum());
+        Stream.of(parts).map(ByteBuffer::duplicate).forEach(all::put);
+        return all.flip();
+    }
+}

@@ -1,0 +1,238 @@
+package io.embeddedcluster.sql.internal.wire;
+
+import static io.embeddedcluster.sql.internal.wire.PostgresMessages.HEAD_BYTES;
+import static io.embeddedcluster.sql.internal.wire.PostgresMessages.text;
+
+import io.embeddedcluster.internal.passage.WaitingBytes;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.text.Verb;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Version 3 of PostgreSQL's protocol. To cause an error, the link lets the server run a cursor that does not exist, and replaces the words of this error.
+ * So the server itself gives up the transaction.
+ *
+ * @spec https://www.postgresql.org/docs/current/protocol.html Frontend/Backend Protocol
+ */
+public final class PostgresProtocol implements Protocol {
+
+    private static final int CANCEL_REQUEST = 80_877_102;
+    private static final int TLS_REQUEST = 80_877_103;
+    private static final int GSS_REQUEST = 80_877_104;
+    private static final int TLS_HANDSHAKE = 0x16;
+    private static final String NO_CURSOR = "embedded_cluster_fault";
+    private static final String INVALID_CURSOR = "34000";
+    private static final String SERIALIZABLE = "serializable";
+    private static final Pattern REPLICATION = Pattern.compile("\0replication\0(database|true|on|yes|1)\0");
+
+    private final Session session = new Session();
+    private final PostgresRequests requests = new PostgresRequests(session);
+    private final PostgresAnswers answers = new PostgresAnswers(session);
+    private final boolean allowsTls;
+    private final Consumer<ByteBuffer> toClient;
+    private @Nullable ByteBuffer injectedError;
+
+    /** Empty if the link must ask the server. */
+    private String isolation = "";
+
+    private boolean isAsking;
+    private boolean endsWithTransaction;
+
+    /** @param allowsTls otherwise the link declines the client's wish for TLS */
+    public PostgresProtocol(boolean allowsTls, Consumer<ByteBuffer> toClient) {
+        this.allowsTls = allowsTls;
+        this.toClient = toClient;
+    }
+
+    @Override
+    public Session session() {
+        return session;
+    }
+
+    @Override
+    public @Nullable Request nextRequest(WaitingBytes ofClient) {
+        injectedError = null;
+        Request request = session.isLoggedIn ? requests.next(ofClient, answers.isCommitDue()) : first(ofClient);
+        if (request != null) {
+            // A level can hold for one transaction, and a rollback undoes each SET.
+            isolation = endsWithTransaction ? "" : isolation;
+            endsWithTransaction = maySetIsolation(request) || (endsWithTransaction && session.isInTransaction);
+        }
+        return request;
+    }
+
+    private static boolean maySetIsolation(Request request) {
+        return request.statements().stream().anyMatch(SqlStatement::maySetIsolation);
+    }
+
+    private @Nullable Request first(WaitingBytes ofClient) {
+        for (ByteBuffer waiting = ofClient.waiting();
+                waiting.remaining() >= 2 * Integer.BYTES;
+                waiting = ofClient.waiting()) {
+            int code = waiting.getInt(Integer.BYTES);
+            if (waiting.get(0) == TLS_HANDSHAKE || (allowsTls && code == TLS_REQUEST)) {
+                throw new UnreadableException("TLS");
+            }
+            int sizeBytes = Protocol.checkedSize(Integer.toUnsignedLong(waiting.getInt(0)), 2 * Integer.BYTES);
+            if (sizeBytes > waiting.remaining()) {
+                return null;
+            }
+            if (REPLICATION
+                    .matcher(StandardCharsets.ISO_8859_1.decode(waiting.limit(sizeBytes)))
+                    .find()) {
+                throw new UnreadableException("replication");
+            }
+            ByteBuffer message = ofClient.take(sizeBytes);
+            if (code != TLS_REQUEST && code != GSS_REQUEST) {
+                return Request.of(message, code == CANCEL_REQUEST ? Verb.OTHER : Verb.LOGIN);
+            }
+            toClient.accept(StandardCharsets.ISO_8859_1.encode("N"));
+        }
+        return null;
+    }
+
+    @Override
+    public boolean wantsParts() {
+        return answers.wantsPart();
+    }
+
+    @Override
+    public @Nullable ByteBuffer nextPart(WaitingBytes ofClient) {
+        boolean isPassword = !session.isLoggedIn
+                && ofClient.sizeBytes() > 0
+                && ofClient.waiting().get(0) == 'p';
+        ByteBuffer part = isPassword || answers.wantsPart() ? PostgresMessages.take(ofClient) : null;
+        if (part != null) {
+            answers.notePart((char) part.get(0));
+        }
+        return part;
+    }
+
+    @Override
+    public void expectAnswer(ByteBuffer request) {
+        session.beginAnswer();
+        if (session.isLoggedIn) {
+            answers.expect(request);
+        } else {
+            answers.expectLogin();
+        }
+    }
+
+    @Override
+    public @Nullable ByteBuffer nextMessage(WaitingBytes ofServer) {
+        ByteBuffer message = PostgresMessages.take(ofServer);
+        if (message == null) {
+            return null;
+        }
+        answers.read(message);
+        if (message.get(0) == 'E' && injectedError != null && session.sqlState.equals(INVALID_CURSOR)) {
+            message = injectedError;
+            answers.read(message);
+        } else if (message.get(0) == 'D' && isAsking) {
+            isolation = StandardCharsets.ISO_8859_1
+                    .decode(message.duplicate().position(HEAD_BYTES + Short.BYTES + Integer.BYTES))
+                    .toString();
+        } else if (message.get(0) == 'S') {
+            readParameter(message.duplicate().position(HEAD_BYTES));
+        }
+        isAsking &= !answers.isComplete();
+        return message;
+    }
+
+    private void readParameter(ByteBuffer body) {
+        if (text(body).equals("standard_conforming_strings")) {
+            requests.useBackslashEscapes(text(body).equals("off"));
+        }
+    }
+
+    @Override
+    public boolean isAnswered() {
+        return answers.isComplete();
+    }
+
+    /** Notifications, changed settings, and the last words of the server. */
+    @Override
+    public boolean isUnasked(ByteBuffer message) {
+        return "ASE".indexOf(message.get(0)) >= 0;
+    }
+
+    @Override
+    public Optional<ByteBuffer> question() {
+        isAsking = isolation.isEmpty() && answers.isSynced() && !session.isAborted;
+        return isAsking ? Optional.of(PostgresMessages.query("SHOW transaction_isolation")) : Optional.empty();
+    }
+
+    @Override
+    public boolean canFail(Request request, SqlStatement statement, SqlError error) {
+        return switch (error) {
+            case ENDED_SESSION -> true;
+            case DEADLOCK -> !session.isAborted && (statement.verb().writes() || statement.waitsForRows());
+            case SERIALIZATION_FAILURE ->
+                !session.isAborted && !maySetIsolation(request) && canConflict(request, statement);
+        };
+    }
+
+    private boolean canConflict(Request request, SqlStatement statement) {
+        if (statement.verb() == Verb.COMMIT) {
+            return isolation.equals(SERIALIZABLE) && request.statements().size() == 1 && answers.isSynced();
+        }
+        return isolation.equals(SERIALIZABLE)
+                ? statement.verb().writes() || statement.waitsForRows()
+                : isolation.equals("repeatable read") && statement.waitsForRows();
+    }
+
+    @Override
+    public Detour fail(Request request, SqlStatement statement, SqlError error) {
+        ByteBuffer message = switch (error) {
+            case ENDED_SESSION ->
+                PostgresMessages.error("FATAL", "57P01", "terminating connection due to administrator command");
+            case DEADLOCK -> PostgresMessages.error("ERROR", "40P01", "deadlock detected");
+            case SERIALIZATION_FAILURE ->
+                PostgresMessages.error(
+                        "ERROR",
+                        "40001",
+                        "could not serialize access due to "
+                                + (statement.waitsForRows()
+                                        ? "concurrent update"
+                                        : "read/write dependencies among transactions"));
+        };
+        if (error == SqlError.ENDED_SESSION) {
+            return new Detour(List.of(), message, false);
+        }
+        injectedError = message;
+        // A COMMIT that fails also ends its transaction.
+        return new Detour(
+                statement.verb() == Verb.COMMIT ? List.of(PostgresMessages.query("ROLLBACK")) : List.of(),
+                failingAt(request.bytes(), statement.beginIndex()),
+                true);
+    }
+
+    private static ByteBuffer failingAt(ByteBuffer request, int statementIndex) {
+        int index = 0;
+        while (index + PostgresMessages.sizeAt(request, index) <= statementIndex) {
+            index += PostgresMessages.sizeAt(request, index);
+        }
+        ByteBuffer before = request.slice(0, index);
+        if (request.get(index) != 'Q') {
+            return PostgresMessages.join(
+                    before,
+                    PostgresMessages.execute(NO_CURSOR),
+                    request.duplicate().position(index));
+        }
+        String earlier = StandardCharsets.ISO_8859_1
+                .decode(request.slice(0, statementIndex).position(index + HEAD_BYTES))
+                .toString();
+        return PostgresMessages.join(before, PostgresMessages.of('Q', earlier + "CLOSE " + NO_CURSOR + "\0"));
+    }
+
+    @Override
+    public ByteBuffer makeReadOnly() {
+        return PostgresMessages.query("SET default_transaction_read_only = on");
+    }
+}

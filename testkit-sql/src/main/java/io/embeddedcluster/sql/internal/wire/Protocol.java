@@ -1,0 +1,87 @@
+package io.embeddedcluster.sql.internal.wire;
+
+import io.embeddedcluster.internal.passage.WaitingBytes;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one connection. The server gets one request at a time, so the {@link Session} is exact before each request.
+ *
+ * <p>Each {@code next} method returns null if it needs more bytes. For malformed bytes, it throws an {@link IllegalArgumentException}, or the exception of
+ * a buffer that ends too early. It can also throw an {@link UnreadableException}.
+ */
+public interface Protocol {
+
+    /** The limit of one message. */
+    int MOST_BYTES = 128 << 20;
+
+    /** The limit of the prepared statements of one connection. */
+    int MOST_PREPARED = 100_000;
+
+    /**
+     * The steps that bring the server into the state which an error claims.
+     *
+     * @param hidden requests whose answers the client does not get
+     * @param last a request whose answer has the error, or else the error itself
+     */
+    record Detour(List<ByteBuffer> hidden, ByteBuffer last, boolean isLastForServer) {}
+
+    /** {@return the state of the connection} */
+    Session session();
+
+    /** {@return the next request} The last request must have its answer. */
+    @Nullable
+    Request nextRequest(WaitingBytes ofClient);
+
+    /** {@return whether the server waits for rows of the client} */
+    boolean wantsParts();
+
+    /** {@return further bytes that the server has asked for, such as a password or the rows of a COPY} */
+    @Nullable
+    ByteBuffer nextPart(WaitingBytes ofClient);
+
+    /** Prepares for the answer to a request that the server is about to get. */
+    void expectAnswer(ByteBuffer request);
+
+    /** {@return the next message for the client} */
+    @Nullable
+    ByteBuffer nextMessage(WaitingBytes ofServer);
+
+    /** {@return whether the server owes no message} */
+    boolean isAnswered();
+
+    /** {@return whether the client must get a message also if it comes during a hidden request} */
+    boolean isUnasked(ByteBuffer message);
+
+    /** {@return a hidden request whose answer {@link #canFail} needs} */
+    Optional<ByteBuffer> question();
+
+    /** {@return whether a real server could answer this statement of a request with an error at present} */
+    boolean canFail(Request request, SqlStatement statement, SqlError error);
+
+    /** {@return how to cause an error that {@link #canFail} allows} */
+    Detour fail(Request request, SqlStatement statement, SqlError error);
+
+    /** {@return a hidden request after which the server refuses writes} No transaction may be open. */
+    ByteBuffer makeReadOnly();
+
+    /** {@return the size of a message, if it is within the limits} */
+    static int checkedSize(long sizeBytes, int leastBytes) {
+        if (sizeBytes < leastBytes || sizeBytes > MOST_BYTES) {
+            throw new IllegalArgumentException(
+                    "a message has " + sizeBytes + " bytes (expected: " + leastBytes + " to " + MOST_BYTES + ")");
+        }
+        return (int) sizeBytes;
+    }
+
+    /** Remembers a prepared statement, if the connection has not too many. */
+    static <K> void remember(Map<K, SqlStatement> prepared, K key, SqlStatement statement) {
+        if (prepared.put(key, statement) == null && prepared.size() > MOST_PREPARED) {
+            throw new IllegalArgumentException("a connection has more than " + MOST_PREPARED + " prepared statements");
+        }
+    }
+}

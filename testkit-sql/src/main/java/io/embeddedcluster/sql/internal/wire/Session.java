@@ -1,0 +1,49 @@
+package io.embeddedcluster.sql.internal.wire;
+
+/** What the answers of the server have shown about one connection. */
+public final class Session {
+
+    boolean isLoggedIn;
+    boolean isInTransaction;
+    boolean isAutoCommit = true;
+    boolean isAborted;
+    long rowCount;
+    String sqlState = "";
+
+    Session() {}
+
+    void beginAnswer() {
+        rowCount = 0;
+        sqlState = "";
+    }
+
+    /** {@return whether the server takes statements} */
+    public boolean isLoggedIn() {
+        return isLoggedIn;
+    }
+
+    /** {@return whether a transaction is open, also if it has failed} */
+    public boolean isInTransaction() {
+        return isInTransaction;
+    }
+
+    /** {@return whether the writes of the present request need no COMMIT} */
+    public boolean commitsAtOnce() {
+        return isAutoCommit && !isInTransaction;
+    }
+
+    /** {@return whether the server has given up the transaction after an error} */
+    public boolean isAborted() {
+        return isAborted;
+    }
+
+    /** {@return how many rows the last request has read or written} */
+    public long rowCount() {
+        return rowCount;
+    }
+
+    /** {@return the code of the error of the last request, or an empty text} */
+    public String sqlState() {
+        return sqlState;
+    }
+}

@@ -1,0 +1,74 @@
+package io.embeddedcluster.sql;
+
+import io.embeddedcluster.internal.host.live.PortReservation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+
+/** A real server from the PATH. It starts at its first use, and ends with this JVM. */
+enum Server {
+    POSTGRESQL,
+    MARIADB,
+    MYSQL;
+
+    static final String USER = "shop";
+    static final String PASSWORD = "secret-word";
+
+    private static final Map<Server, String> ADDRESSES = new EnumMap<>(Server.class);
+    private static final AtomicInteger DATABASE_COUNT = new AtomicInteger();
+
+    /** {@return the URL of a new, empty database} */
+    String newDatabase() {
+        String name = "shop" + DATABASE_COUNT.incrementAndGet();
+        try (Client admin = new Client(url(address(), this == POSTGRESQL ? "postgres" : ""))) {
+            admin.run((this == POSTGRESQL ? "create schema " : "create database ") + name);
+        }
+        return url(
+                address(),
+                this == POSTGRESQL
+                        ? "postgres?currentSchema=" + name
+                        : name + "?allowLoadLocalInfile=true&allowMultiQueries=true");
+    }
+
+    private String url(String address, String database) {
+        return "jdbc:" + name().toLowerCase(Locale.ROOT) + "://" + address + "/" + database;
+    }
+
+    private String address() {
+        synchronized (ADDRESSES) {
+            return ADDRESSES.computeIfAbsent(this, Server::start);
+        }
+    }
+
+    /** The script ends its server when its input ends. */
+    private String start() {
+        try (PortReservation port = PortReservation.forProcess(name(), 0)) {
+            String address = "127.0.0.1:" + port.address().getPort();
+            Path log = Path.of("target", name() + ".log");
+            Process script = new ProcessBuilder(
+                            "bash",
+                            "src/test/native/server",
+                            name(),
+                            String.valueOf(port.address().getPort()),
+                            USER,
+                            PASSWORD)
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            Awaitility.await("the server takes logins; see " + log)
+                    .atMost(Duration.ofMinutes(2))
+                    .failFast("the server has ended; see " + log, () -> !script.isAlive())
+                    .ignoreException(Client.Failure.class)
+                    .untilAsserted(() -> new Client(url(address, this == POSTGRESQL ? "postgres" : "")).close());
+            return address;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

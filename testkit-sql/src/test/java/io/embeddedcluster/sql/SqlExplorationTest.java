@@ -1,0 +1,163 @@
+package io.embeddedcluster.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.Instance;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** A shop with one mistake at a time, and without a mistake. */
+@Timeout(300)
+@Tag("comparison")
+@Isolated
+class SqlExplorationTest {
+
+    private static final String ONLY_STATEMENTS = "instance,outage,late,close,START,LOGIN,IDLE,EFFECT,then";
+
+    enum Mistake {
+        NONE,
+        REPEATS_UNKNOWN_COMMIT,
+        SWALLOWS_DEADLOCK,
+        KEEPS_READ_ONLY_CONNECTION
+    }
+
+    private static String explore(Server server, Mistake mistake, String except) {
+        return EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(ExplorationFiles.forget(ShopTestCase.class)))
+                .configurationParameters(Map.of(
+                        "shop.url",
+                        server.newDatabase() + "&socketTimeout=" + (server == Server.POSTGRESQL ? "10" : "10000"),
+                        "shop.mistake",
+                        mistake.name(),
+                        "embeddedcluster.explore.fail",
+                        "none",
+                        "embeddedcluster.explore.except",
+                        except,
+                        ExplorationSpec.BEYOND_PLAN,
+                        "false"))
+                .execute()
+                .containerEvents()
+                .reportingEntryPublished()
+                .stream()
+                .flatMap(event -> event.getRequiredPayload(ReportEntry.class).getKeyValuePairs().values().stream())
+                .collect(Collectors.joining("\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            REPEATS_UNKNOWN_COMMIT     | violation: lose-answer | the COMMIT was done, and its answer was lost
+            SWALLOWS_DEADLOCK          | : deadlock             | was never stored in orders
+            KEEPS_READ_ONLY_CONNECTION | deadline: read-only    | a failover made the old connections to db read-only
+            """)
+    void mistakeIsFound(Mistake mistake, String result, String story) {
+        assertThat(explore(Server.POSTGRESQL, mistake, ONLY_STATEMENTS)).contains(result, story);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void correctShopIsNotBlamed(Server server) {
+        assertThat(explore(server, Mistake.NONE, "IDLE"))
+                .contains(" 0 violations, 0 deadlines, ", "COMMIT after INSERT into orders and UPDATE stock by shop")
+                .doesNotContain("serialization-failure");
+    }
+
+    @EmbeddedCluster(brokers = 0, quorum = 1)
+    static class ShopTestCase {
+        private final Queue<String> inbox = new ConcurrentLinkedQueue<>(List.of("coat", "hat", "scarf"));
+        private String url;
+        private Mistake mistake;
+
+        @RegisterExtension
+        final BeforeEachCallback settings = context -> {
+            url = context.getConfigurationParameter("shop.url").orElseThrow();
+            mistake = context.getConfigurationParameter("shop.mistake", Mistake::valueOf)
+                    .orElseThrow();
+        };
+
+        @ExploreTest
+        void test(World world) {
+            try (Client admin = new Client(url)) {
+                admin.run("drop table if exists orders, stock");
+                admin.run("create table orders (item varchar(9)"
+                        + (mistake == Mistake.REPEATS_UNKNOWN_COMMIT ? ")" : " primary key)"));
+                admin.run("create table stock as select 10 as amount");
+            }
+            SqlLink db = Sql.link(world, "db", url, Server.USER, Server.PASSWORD);
+            Effects<String> accepted = world.effects("accepted");
+            inbox.forEach(accepted);
+            world.application("shop", 1, instance -> {
+                ExecutorService thread = Executors.newSingleThreadExecutor();
+                Future<?> unusedResult = thread.submit(() -> work(instance));
+                return thread::shutdownNow;
+            });
+            world.await().until("the inbox is empty", inbox::isEmpty);
+            db.rows("select item from orders").check().happenedOnceFor(accepted);
+        }
+
+        private boolean work(Instance instance) throws InterruptedException {
+            String linked = instance.properties().getProperty("sql.db.url");
+            while (!inbox.isEmpty()) {
+                try (Client first = new Client(linked);
+                        Client second = new Client(linked)) {
+                    for (String order = inbox.peek(); order != null; order = inbox.peek()) {
+                        place(inbox.size() % 2 == 0 ? first : second, order);
+                        Thread.sleep(500);
+                    }
+                } catch (Client.Failure failed) {
+                    Thread.sleep(500);
+                }
+            }
+            return true;
+        }
+
+        private void place(Client client, String order) {
+            try {
+                client.run("begin");
+                client.run("insert into orders values (?)", order);
+                sell(client);
+                client.run("COMMIT");
+                inbox.remove(order);
+            } catch (Client.Failure failed) {
+                client.run("rollback");
+                if (failed.getMessage().contains(" 23")) {
+                    inbox.remove(order);
+                } else if (mistake != Mistake.KEEPS_READ_ONLY_CONNECTION) {
+                    throw failed;
+                }
+            }
+        }
+
+        private void sell(Client client) {
+            try {
+                client.run("update stock set amount = amount - 1");
+            } catch (Client.Failure failed) {
+                if (mistake != Mistake.SWALLOWS_DEADLOCK) {
+                    throw failed;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.embeddedcluster.sql;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.world.World;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No client connects in these tests, so they need no database. */
+@EmbeddedCluster(brokers = 1)
+class WrongUseTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:h2:mem:shop;password=secret",
+                "jdbc:postgresql://127.0.0.1:1,127.0.0.1:2/shop?password=secret",
+                "jdbc:mysql://shop:secret@127.0.0.1/shop"
+            })
+    void unknownUrlIsRefusedAndNotRepeated(String url, World world) {
+        assertThatThrownBy(() -> Sql.link(world, "db", url, "", ""))
+                .hasMessageContaining("expected: one host")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void faultThatProductionLacksIsRefused(World world) {
+        SqlLink db = Sql.link(world, "db", "jdbc:mysql://127.0.0.1:1/shop", "", "");
+
+        assertThatThrownBy(db.faults().commit()::deadlock).hasMessageContaining("expected: a statement");
+        assertThatThrownBy(db.faults().commit()::serializationFailure).hasMessageContaining("expected: deadlock()");
+        assertThatThrownBy(db.faults().commit()::deliverTwice).hasMessageContaining("expected: serveAndReset()");
+        assertThatThrownBy(() -> db.faults().statement("INSERT orders"))
+                .hasMessageContaining("such as INSERT into orders");
+        assertThatThrownBy(() -> db.rows("delete from orders")).hasMessageContaining("expected: one SELECT");
+    }
+}
