@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.params.SetParams;
 
 /** An outage outlasts the wait of each of these tests, which is ten seconds. */
 @Timeout(300)
@@ -55,6 +56,12 @@ class LongOutageTest {
     void consumerOfAnotherSystemMeetsAnOutageOfFiveMinutes() {
         assertThat(summary(run(ConsumerTestCase.class, ONLY_WARN, ONLY_OUTAGES + ",LPOP")))
                 .contains("deadline: very-long-outage", "no node was reachable for 330 seconds");
+    }
+
+    @Test
+    void timeInARepeatedReadIsNoWait() {
+        assertThat(summary(run(LateReadTestCase.class, ONLY_WARN, ONLY_OUTAGES)))
+                .contains(" 0 violations, 0 deadlines, ", "GET of key lock");
     }
 
     @Test
@@ -159,6 +166,27 @@ class LongOutageTest {
                 return thread::shutdownNow;
             });
             assertThat(written).succeedsWithin(WAIT);
+        }
+    }
+
+    /** The client repeats its read only after ten seconds, when the key has rightly expired. */
+    @EmbeddedRedis(cluster = false)
+    static class LateReadTestCase {
+        @ExploreTest
+        void test(RedisCluster redis) throws InterruptedException {
+            Explorations.retrying(
+                    redis,
+                    client -> client.set("lock", "mine", SetParams.setParams().ex(8)));
+            assertThat(read(redis)).isEqualTo("mine");
+        }
+
+        private static String read(RedisCluster redis) throws InterruptedException {
+            try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
+                return client.get("lock");
+            } catch (JedisException failed) {
+                Thread.sleep(10_000);
+                return read(redis);
+            }
         }
     }
 }

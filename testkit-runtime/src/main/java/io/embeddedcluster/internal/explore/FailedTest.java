@@ -59,6 +59,8 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         List<String> missingWork = differences.missingWork();
         boolean hasBacklog = !differences.backlogs().isEmpty();
         Optional<Duration> pauseBeforeFinalRead = times.pauseBeforeFinalRead();
+        boolean isInHeldCall =
+                !heldAt.isEmpty() && linesOfTest(heldAt).equals(linesOfTest(List.of(exception.getStackTrace())));
         Map<Fact, Boolean> facts = new EnumMap<>(Fact.class);
         facts.put(
                 Fact.WITNESS,
@@ -97,7 +99,8 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(Fact.LATE_WORK, watchedUntilNanos.stream().anyMatch(times::hasLateWork));
         facts.put(
                 Fact.IN_LONG_FAULT,
-                hits().anyMatch(Hit::lastsLong) && times.sinceRecovery().isZero());
+                hits().anyMatch(Hit::lastsLong)
+                        && (times.sinceRecovery().isZero() || (isInHeldCall && !times.hasWaited())));
         facts.put(Fact.GIVEN_UP_EARLY, hits().anyMatch(Hit::lastsLong) && differences.hasGivenUpMore());
         facts.put(Fact.RESUMED, times.hasResumed());
         facts.put(
@@ -109,9 +112,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                 !mayBeClosed
                         && differences.baselines().knowsBackground()
                         && hits().allMatch(hit -> hit.occurrence().isEffect()));
-        facts.put(
-                Fact.FAILED_IN_HOLD,
-                !heldAt.isEmpty() && linesOfTest(heldAt).equals(linesOfTest(List.of(exception.getStackTrace()))));
+        facts.put(Fact.FAILED_IN_HOLD, isInHeldCall);
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
         facts.put(
                 Fact.HIT_THE_TEST,

@@ -55,7 +55,21 @@ record FailureTimes(
 
     Duration stall() {
         Duration waited = releaseNanos.isPresent() ? until(releaseNanos.getAsLong()) : sinceRecovery();
-        return Collections.min(List.of(sinceRecovery(), sinceProgress(), waited));
+        return Collections.min(List.of(sinceRecovery(), sinceProgress(), waited, sinceRepeatedRead()));
+    }
+
+    /** A client can keep a read until it has connected again. The test has spent this time in a call, and not in a wait. */
+    private Duration sinceRepeatedRead() {
+        return hits().filter(hit -> hit.occurrence().role() == RequestRole.READS)
+                .flatMap(hit -> log.kinds().stream()
+                        .filter(kind -> hit.steps().contains(kind.moment()))
+                        .flatMap(kind -> kind.firstNanos().stream())
+                        .filter(time -> time - hit.nanos() > 0 && time - nanos <= 0)
+                        .map(this::until)
+                        .max(Comparator.naturalOrder())
+                        .stream())
+                .min(Comparator.naturalOrder())
+                .orElseGet(this::sinceFault);
     }
 
     boolean hasResumed() {

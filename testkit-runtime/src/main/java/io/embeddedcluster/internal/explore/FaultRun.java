@@ -158,13 +158,12 @@ final class FaultRun extends Run {
         private final Senders senders;
         private final List<ArmedFault> armed;
         private final List<Fault> faults;
-        private final Thread test = Thread.currentThread();
+
         private final TestThread watchdog;
         private final CoarseClock clock;
         private final HeldTest held;
         private final LaterMoments later;
         private final List<InstanceFailure> deaths = new ArrayList<>();
-        private volatile List<StackTraceElement> heldAt = List.of();
 
         WithFaults(Trial trial) {
             this.trial = trial;
@@ -206,7 +205,7 @@ final class FaultRun extends Run {
         }
 
         private void awaitRetries() {
-            heldAt = List.of(test.getStackTrace());
+
             armed.forEach(ArmedFault::awaitRest);
             new Rest(world.moments(), log).awaitRetries();
         }
@@ -370,7 +369,7 @@ final class FaultRun extends Run {
                     Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()),
                     Traces.of(world, log));
             FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
-            Failure failure = failed.observe(senders, watch(), heldAt);
+            Failure failure = failed.observe(senders, watch(), held.place());
             takeDeaths();
             boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
             Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);

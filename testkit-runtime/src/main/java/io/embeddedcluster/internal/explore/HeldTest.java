@@ -34,6 +34,7 @@ final class HeldTest implements AutoCloseable {
     private final int population;
     private final Map<ArmedFault, Long> releaseNanos = new HashMap<>();
     private final Set<ArmedFault> awaited = new HashSet<>();
+    private List<StackTraceElement> place = List.of();
     private Optional<Runnable> afterFault = Optional.empty();
 
     /** @param population the members and sessions of a run without faults */
@@ -66,7 +67,10 @@ final class HeldTest implements AutoCloseable {
             if (!unreleased().isEmpty()) {
                 stopWait();
             } else if (armed.stream().anyMatch(fault -> fault.hit().isPresent())) {
-                afterFault.ifPresent(Runnable::run);
+                afterFault.ifPresent(task -> {
+                    place = List.of(test.getStackTrace());
+                    task.run();
+                });
                 afterFault = Optional.empty();
             }
             SkippedTime.afterNextWait(test, this::afterWait);
@@ -91,6 +95,7 @@ final class HeldTest implements AutoCloseable {
             boolean holds =
                     hit.isAtStart() || afterFault.isPresent() || hit.faultType().has(FaultType.Trait.HOLDS_TEST);
             if (holds && awaited.add(fault)) {
+                place = List.of(test.getStackTrace());
                 fault.awaitEnd();
                 boolean unusedIsBack = Polling.askEvery(
                         BETWEEN_LOOKS,
@@ -104,6 +109,11 @@ final class HeldTest implements AutoCloseable {
                 releaseNanos.put(fault, System.nanoTime());
             }
         }
+    }
+
+    /** {@return the stack of the test in its last hold; empty if it was never held} */
+    List<StackTraceElement> place() {
+        return place;
     }
 
     private static Duration sinceRecovery(ArmedFault fault) {

@@ -62,7 +62,7 @@ public record Failure(
         RESUMED,
         /** The test may have closed its application, so silence after the failure says nothing. */
         MAY_BE_CLOSED,
-        /** The test has failed during a long fault, so it may have read from a server that was down. */
+        /** The test has failed during a long fault, or without a further wait in the call in which this fault has held it. So it may have read from a server that was down. */
         IN_LONG_FAULT,
         /** In a run with a long fault, the servers have given up more messages. Their timers are shorter than in production. */
         GIVEN_UP_EARLY,

@@ -83,7 +83,8 @@ public final class Judge {
             if (held.isEmpty()) {
                 return Experiment.HELD_TEST;
             }
-            if (!failsAlike(held.get(0), evidence)) {
+            // No worker can hold a test that waits inside a client.
+            if (!failsAlike(held.get(0), evidence) || failureOf(held.get(0)).has(IN_LONG_FAULT)) {
                 return Result.FAULT_LASTED;
             }
         }
@@ -204,7 +205,8 @@ public final class Judge {
                 unserved.stream().anyMatch(run -> run.failure() == null && run.faults() == Faults.WERE_UNDONE);
         boolean hasReadWrongData =
                 failure.has(CALL_GIVEN_UP) ? failure.has(READ_AFTER_ERROR) : failure.has(READ_AFTER_LOSS);
-        if ((bearsError && failure.has(WRITE_REPEATED)) || (hasReadWrongData && !failure.has(DIVERTED))) {
+        if ((bearsError && failure.has(WRITE_REPEATED))
+                || (hasReadWrongData && !failure.hasWaited() && !failure.has(DIVERTED))) {
             return Result.VIOLATION;
         }
         boolean hasWitness = failure.has(WITNESS) || (failure.has(SURPLUS) && unserved.isEmpty());

@@ -88,6 +88,7 @@ class JudgeTest {
             MISSING_EFFECT | WERE_UNDONE  | 30 | 30 | DIVERTED                            | DIVERTED
             TEST           | WERE_UNDONE  | 6  | 0  | ONLY_START_HIT WORK_MISSING         | VIOLATION
             TEST           | WERE_UNDONE  | 30 | 25 | ONLY_START_HIT LOUD_START           | START_FAILED
+            TEST           | WERE_UNDONE  | 30 | 29 | READ_AFTER_ERROR CALL_GIVEN_UP      | DEADLINE
             MISSING_EFFECT | WERE_UNDONE  | 99 | 30 | GIVEN_UP_EARLY                      | SHORT_TIMERS
             DEAD_INSTANCE  | WERE_UNDONE  | 0  | 0  | LOUD_START                          | START_FAILED
             NO_RESULT      | WERE_UNDONE  | 30 | 30 | WITNESS                             | UNKNOWN
@@ -195,6 +196,8 @@ class JudgeTest {
 
         assertThat(Judge.confirm(evidence, TWO_PASSED, false)).isEqualTo(Experiment.HELD_TEST);
         assertThat(Judge.confirm(evidence.plus(Experiment.HELD_TEST, PASSED), TWO_PASSED, false))
+                .isEqualTo(Result.FAULT_LASTED);
+        assertThat(Judge.confirm(evidence.plus(Experiment.HELD_TEST, evidence.first()), TWO_PASSED, false))
                 .isEqualTo(Result.FAULT_LASTED);
         assertThat(Judge.confirm(evidence.plus(Experiment.HELD_TEST, later), TWO_PASSED, false))
                 .isEqualTo(Experiment.WATCHED_REPEAT);
