@@ -253,7 +253,7 @@ abstract class LinkContract extends LinkTestBase {
     }
 
     @Test
-    void endedSessionIsLikeASessionThatAnOperatorEnds() throws SQLException {
+    void endedSessionIsLikeASessionThatAnOperatorEnds() {
         Client victim = withFirstLock(connect(url));
         boolean isPostgres = server == Server.POSTGRESQL;
         String id = victim.run(isPostgres ? "select pg_backend_pid()" : "select connection_id()")
@@ -261,7 +261,6 @@ abstract class LinkContract extends LinkTestBase {
         admin.run(isPostgres ? "select pg_terminate_backend(" + id + ", 30000)" : "kill " + id);
         admin.run(SELL_FIRST);
         List<String> real = withOrders(victim.outcomes(SELL_SECOND));
-        victim.connection.abort(Runnable::run);
 
         Fault fault = db.faults().statement("UPDATE").onCall(2).endSession();
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.sql;
 
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.world.World;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -77,8 +78,11 @@ abstract class LinkTestBase {
         return all;
     }
 
+    /** The driver of MySQL cannot close a connection in order after its session has ended. */
     @AfterEach
-    final void closeClients() {
-        clients.forEach(Client::close);
+    final void closeClients() throws SQLException {
+        for (Client client : clients) {
+            client.connection.abort(Runnable::run);
+        }
     }
 }

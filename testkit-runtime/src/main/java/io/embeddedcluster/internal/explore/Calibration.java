@@ -72,6 +72,11 @@ final class Calibration {
             List<Outcome> pair = runs.executeTogether(runner, List.of(QuietRun.probe(""), QuietRun.probe("")));
             Optional<Outcome> first = pair.stream().filter(Outcome::hasPassed).findFirst();
             againstOverlap = failureOf(pair).or(() -> sharedServer(workers));
+            if (againstOverlap.isPresent()) {
+                // The other run may have done a part of the work, whose moments the plan would then lack.
+                first = first.map(disturbed -> runs.execute(runner, QuietRun.probe("")))
+                        .filter(Outcome::hasPassed);
+            }
             Optional<Outcome> second = first.map(passed -> runs.execute(runner, QuietRun.probe(title)))
                     .filter(Outcome::hasPassed);
             if (second.isPresent()) {
