@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.MessageProperties;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
@@ -80,6 +81,16 @@ class RabbitApplicationsTest {
 
         world.await()
                 .until("the queue is empty", () -> rabbit.messages("orders").isEmpty());
+        shipped.check().atLeastOnce("orders");
+
+        try (Fault kill = world.faults().at("EFFECT shipped by shipper").inject("kill-instance-before")) {
+            send(shop, "a scarf");
+            world.await()
+                    .until(
+                            "the instance has died in its listener, and the JVM lives on",
+                            () -> kill.timesFired() == 1
+                                    && rabbit.messages("orders").isEmpty());
+        }
         shipped.check().atLeastOnce("orders");
     }
 

@@ -2,12 +2,16 @@ package io.embeddedcluster.internal.application;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Lets the effects of one start of an instance pass, wait or fail. Threading: any thread. */
 final class Gate {
 
     /** How long a kill or a pause waits for the stubs that run already. */
     private static final Duration STUB_LIMIT = Duration.ofSeconds(1);
+
+    /** The containers of Spring AMQP end the whole JVM if a listener throws an {@link Error}. */
+    private static final String EXITS_AFTER_ERROR = "org.springframework.amqp.rabbit.listener.";
 
     enum State {
         OPEN,
@@ -40,9 +44,14 @@ final class Gate {
     synchronized void set(State next) {
         state = next;
         notifyAll();
+        waitWhile(() -> next != State.OPEN && passingCount > 0);
+    }
+
+    /** Ends after {@link #STUB_LIMIT}, or at an interrupt. */
+    private synchronized void waitWhile(BooleanSupplier condition) {
         long deadlineNanos = System.nanoTime() + STUB_LIMIT.toNanos();
         try {
-            while (next != State.OPEN && passingCount > 0 && deadlineNanos - System.nanoTime() > 0) {
+            while (condition.getAsBoolean() && deadlineNanos - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
             }
         } catch (InterruptedException e) {
@@ -64,7 +73,16 @@ final class Gate {
             Thread.currentThread().interrupt();
         }
         if (state == State.DEAD) {
-            throw new InstanceKilledError(instance);
+            InstanceKilledError killed = new InstanceKilledError(instance);
+            if (StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.anyMatch(frame -> frame.getClassName().startsWith(EXITS_AFTER_ERROR)))) {
+                // The container rejects its message after an exception. The kill interrupts this thread when the
+                // connections are gone.
+                waitWhile(() -> true);
+                throw new IllegalStateException(killed.getMessage());
+            }
+            throw killed;
         }
     }
 

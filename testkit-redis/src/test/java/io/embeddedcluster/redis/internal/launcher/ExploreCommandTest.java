@@ -165,7 +165,7 @@ class ExploreCommandTest {
                         "the process has ended with status 1",
                         "The end of the output of application-1:",
                         "passed: kill-instance-after [1]")
-                .doesNotContain("Not tried at all")
+                .doesNotContain("kills and pauses of the application")
                 .endsWith("Result: 1 find.\n");
     }
 
