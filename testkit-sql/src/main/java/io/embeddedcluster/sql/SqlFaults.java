@@ -33,8 +33,7 @@ public final class SqlFaults {
 
     /** Selects the requests that make writes durable: a COMMIT after writes, and a write with auto-commit. */
     public SqlRequestFaults commit() {
-        return requests(
-                "COMMIT", true, request -> !request.named(SqlMoment.COMMITS).isEmpty());
+        return requests("COMMIT", true, SqlMoment::commits);
     }
 
     /**

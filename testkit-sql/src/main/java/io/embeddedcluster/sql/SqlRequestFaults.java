@@ -79,11 +79,7 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
     }
 
     private Fault fail(SqlError error) {
-        return about(
-                        "if",
-                        "possible",
-                        request -> request.named(SqlMoment.ERRORS).contains(error.name()))
-                .answerWithError(error.name());
+        return about("if", "possible", SqlMoment.canFailWith(error)).answerWithError(error.name());
     }
 
     /** Throws an {@link UnsupportedOperationException}, because nothing in production repeats a statement within its session. */

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
-/** What a link does with each server, and with each way in which a driver sends its statements. */
+/** The tests of a link with each server, and with each way in which a driver sends its statements. */
 abstract class LinkContract extends LinkTestBase {
 
     LinkContract(Server server, String options) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What only MySQL and MariaDB have. A server becomes read-only only when no statement runs. */
+/** The further tests for MySQL and MariaDB. They run alone, because one test makes the whole server read-only. */
 @Isolated
 abstract class MySqlContract extends LinkContract {
 

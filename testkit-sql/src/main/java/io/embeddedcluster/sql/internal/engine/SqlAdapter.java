@@ -72,11 +72,7 @@ final class SqlAdapter extends SystemAdapter {
     /** A fault before the COMMIT undoes a write, so its repetition doubles nothing. */
     @Override
     public boolean isIdempotent(EdgeRequest request) {
-        return !commits(request);
-    }
-
-    private static boolean commits(EdgeRequest request) {
-        return !request.named(SqlMoment.COMMITS).isEmpty();
+        return !SqlMoment.commits(request);
     }
 
     @Override
@@ -92,14 +88,14 @@ final class SqlAdapter extends SystemAdapter {
                                         1,
                                         "the COMMIT was done, and its answer was lost with the connection to {node}",
                                         WRITES::contains)
-                                .onlyAt(SqlAdapter::commits)
+                                .onlyAt(SqlMoment::commits)
                                 .decides(new Verdict.Reset()),
                         FaultType.before(
                                         "lose-request",
                                         2,
                                         "the COMMIT was lost with the connection to {node}",
                                         WRITES::contains)
-                                .onlyAt(SqlAdapter::commits)
+                                .onlyAt(SqlMoment::commits)
                                 .decides(new Verdict.Reset()),
                         conflict(
                                 "deadlock",
@@ -118,7 +114,7 @@ final class SqlAdapter extends SystemAdapter {
                                         4,
                                         "a failover made the old connections to {node} read-only",
                                         WRITES::contains)
-                                .onlyAt(SqlAdapter::commits)
+                                .onlyAt(SqlMoment::commits)
                                 .does(context -> engine.failOver()))
                 .map(fault -> fault.with(LEAVES_NO_TRACE))
                 .toList();
@@ -127,7 +123,7 @@ final class SqlAdapter extends SystemAdapter {
     /** A conflict needs a second writer. */
     private FaultType conflict(String name, String story, SqlError error, Predicate<EdgeRequest> isLikely) {
         return FaultType.before(name, 3, story, api -> role(api) != RequestRole.NONE)
-                .onlyAt(isLikely.and(request -> request.named(SqlMoment.ERRORS).contains(error.name())))
+                .onlyAt(isLikely.and(SqlMoment.canFailWith(error)))
                 .decides(new Verdict.AnswerWithError(error.name()))
                 .with(NEEDS_NO_RECONNECT)
                 .does(context -> context.reportTarget(engine.hasSeveralWriters()));

@@ -30,7 +30,7 @@ final class SqlConnection {
     /** After a client has left, the link waits so long for the outcome of its last requests. */
     private static final Duration LINGER = Duration.ofSeconds(1);
 
-    /** What the link does with new bytes. */
+    /** The treatment of new bytes. */
     private enum Mode {
         CONNECTING,
         READS,

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -30,10 +31,20 @@ public record SqlMoment(SqlStatement statement, String object, List<SqlStatement
     public static final String COMMITS = "commit";
 
     /** The kind of the subjects that name each {@link SqlError} which is possible. */
-    public static final String ERRORS = "error";
+    private static final String ERRORS = "error";
 
     /** The request has this subject if it can wait for a lock while its transaction holds another lock. */
     public static final RequestSubject SECOND_LOCK = new RequestSubject("lock", "second");
+
+    /** {@return whether a request makes writes durable} */
+    public static boolean commits(EdgeRequest request) {
+        return !request.named(COMMITS).isEmpty();
+    }
+
+    /** {@return a test for the requests at which an error can come} */
+    public static Predicate<EdgeRequest> canFailWith(SqlError error) {
+        return request -> request.named(ERRORS).contains(error.name());
+    }
 
     boolean writes() {
         return statement.verb().writes() || statement.verb() == Verb.COMMIT;

@@ -6,7 +6,7 @@ package io.embeddedcluster.sql.internal.text;
  * @param target a table without its schema, a function as in {@code place()}, or an empty text
  * @param waitsForRows whether the statement locks rows that exist, and waits if another transaction has them
  * @param maySetIsolation whether the isolation level can differ afterwards
- * @param beginIndex where the statement begins in the bytes of its request
+ * @param beginIndex the index of the first byte of the statement in its request
  */
 public record SqlStatement(Verb verb, String target, boolean waitsForRows, boolean maySetIsolation, int beginIndex) {
 

@@ -1,6 +1,6 @@
 package io.embeddedcluster.sql.internal.text;
 
-/** What a statement does. */
+/** The kind of a statement. */
 public enum Verb {
     SELECT,
     INSERT,

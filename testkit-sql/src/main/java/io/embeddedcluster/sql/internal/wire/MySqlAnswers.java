@@ -18,7 +18,7 @@ final class MySqlAnswers {
     private static final int HAS_CURSOR = 1 << 6;
     private static final int NO_BACKSLASH_ESCAPES = 1 << 9;
 
-    /** What the server sends next. */
+    /** The next message of the server. */
     enum Expected {
         NOTHING,
         LOGIN,

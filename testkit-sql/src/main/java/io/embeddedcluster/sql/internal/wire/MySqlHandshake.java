@@ -2,7 +2,7 @@ package io.embeddedcluster.sql.internal.wire;
 
 import java.nio.ByteBuffer;
 
-/** The capabilities on which a client and a server have agreed. They decide where an answer ends. */
+/** The capabilities on which a client and a server have agreed. They decide which message ends an answer. */
 final class MySqlHandshake {
 
     private static final long NO_MARIADB = 1;

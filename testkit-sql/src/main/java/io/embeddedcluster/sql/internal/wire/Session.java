@@ -1,6 +1,6 @@
 package io.embeddedcluster.sql.internal.wire;
 
-/** What the answers of the server have shown about one connection. */
+/** The state of one connection, as the answers of the server show it. */
 public final class Session {
 
     boolean isLoggedIn;
