@@ -64,6 +64,9 @@
     <rocketmq.client.version>5.5.0</rocketmq.client.version>
     <grpc.version>1.53.0</grpc.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
+    <h2.version>2.3.232</h2.version>
+    <hikari.version>6.3.3</hikari.version>
+    <zonky.version>2.2.2</zonky.version>
     <jeromq.version>0.6.0</jeromq.version>
     <!-- The brokers that testkit-jms brings, and the clients of our own tests. -->
     <artemis.version>2.57.0</artemis.version>
@@ -184,6 +187,11 @@
       <dependency>
         <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-zeromq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-sql</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -80,6 +80,10 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-sql</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -32,7 +32,7 @@ public final class DropIn {
     }
 
     /**
-     * Returns the world of all served clusters that run now. Of two clusters of one system, it has the newer cluster. The world ends with the test.
+     * Returns the world of all served clusters that run now, with the links to databases. Of two clusters of one system, it has the newer cluster. The world ends with the test.
      *
      * @throws IllegalStateException if the testkit serves no cluster
      */

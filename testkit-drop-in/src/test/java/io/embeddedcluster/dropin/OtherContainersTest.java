@@ -130,9 +130,9 @@ class OtherContainersTest {
                         .start())
                 .rootCause()
                 .hasMessageContaining("the files [/data/dump.rdb]");
-        assertThatThrownBy(() -> new GenericContainer<>("postgres:16").start())
+        assertThatThrownBy(() -> new GenericContainer<>("mongo:8").start())
                 .rootCause()
-                .hasMessageContaining("does not serve the image postgres:16, and there is no Docker");
+                .hasMessageContaining("does not serve the image mongo:8, and there is no Docker");
         try (GenericContainer<?> redis = redis()) {
             redis.start();
             assertThatThrownBy(() -> redis.execInContainer("redis-cli", "flushall"))
@@ -236,7 +236,7 @@ class OtherContainersTest {
         for (Class<?> testCase : List.of(DatabaseTestCase.class, SingletonTestCase.class)) {
             Build build = Build.of(testCase, Map.of());
             assertThat(build.failures).isEmpty();
-            assertThat(build.skipped).singleElement().asString().contains("postgres:16");
+            assertThat(build.skipped).singleElement().asString().contains("mongo:8");
         }
     }
 
@@ -253,11 +253,11 @@ class OtherContainersTest {
 
     static class DatabaseTestCase extends ServedTestCase {
         @Container
-        final GenericContainer<?> database = new GenericContainer<>("postgres:16");
+        final GenericContainer<?> database = new GenericContainer<>("mongo:8");
     }
 
     static class SingletonTestCase extends ServedTestCase {
-        static final GenericContainer<?> DATABASE = new GenericContainer<>("postgres:16");
+        static final GenericContainer<?> DATABASE = new GenericContainer<>("mongo:8");
 
         static {
             DATABASE.start();

@@ -1,5 +1,13 @@
 package io.embeddedcluster.dropin;
 
+import io.embeddedcluster.sql.internal.server.PostgresServer;
+import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.sql.Sql;
+import org.springframework.jdbc.core.JdbcTemplate;
+import io.embeddedcluster.internal.host.live.HostPort;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
+import com.github.dockerjava.api.model.Bind;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,12 +39,14 @@ import org.testcontainers.images.builder.Transferable;
 class RealDockerTest {
     private static final String RUNNING = """
             {"Id": "real", "Name": "/real", "State": {"Running": true, "Status": "running", "StartedAt": "2020-01-01T00:00:00Z"},
-             "NetworkSettings": {"Ports": {}}, "Config": {}}""";
+             "NetworkSettings": {"Ports": {"5432/tcp": [{"HostIp": "0.0.0.0", "HostPort": "PORT"}]}}, "Config": {}}""";
 
     private final List<String> created = new CopyOnWriteArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
-    @TempDir
+    private volatile String databasePort = "1";
+
+@TempDir
     private Path home;
 
     /** Starts four containers. Only the first can be served. */
@@ -48,7 +58,7 @@ class RealDockerTest {
             try (Network network = Network.newNetwork()) {
                 for (GenericContainer<?> container : List.<GenericContainer<?>>of(
                         new GenericContainer<>("redis:7.0"),
-                        new GenericContainer<>("postgres:16"),
+                        new GenericContainer<>("mongo:8"),
                         new GenericContainer<>("redis:7.1").withCopyToContainer(Transferable.of("x"), "/data/dump.rdb"),
                         new GenericContainer<>("redis:7.2").withNetwork(network))) {
                     try (container) {
@@ -59,7 +69,23 @@ class RealDockerTest {
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    /** Creates a table in one run, first without a volume, and then with a volume. */
+static final class DatabaseProgram {
+private DatabaseProgram() {}
+
+public static void main(String[] arguments) {
+TestExecutionListener unusedAsInABuild = new DropInListener();
+for (List<Bind> volumes : List.of(List.<Bind>of(), List.of(Bind.parse("data:/var/lib/postgresql/data")))) {
+try (GenericContainer<?> container = new GenericContainer<>("postgres:16")) {
+container.setBinds(volumes);
+container.withExposedPorts(5432).waitingFor(new WaitAllStrategy()).start();
+String url = "jdbc:postgresql://127.0.0.1:" + container.getMappedPort(5432) + "/postgres";
+JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
+int unusedCount = RunData.undoAfter(() -> sql.update("create table orders (item text)"));
+System.out.println("volumes=" + volumes.size() + " linked=" + Sql.linkOf(DropIn.world()).jdbcUrl().equals(url) + " table=" + sql.queryForObject("select to_regclass('orders')", String.class));
+}}}}
+
+private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String line = exchange.getRequestMethod() + " "
                     + exchange.getRequestURI().getPath().replaceFirst("^/v[\\d.]+", "");
@@ -75,7 +101,7 @@ class RealDockerTest {
                 case "GET /info" -> "{\"OSType\": \"linux\", \"MemTotal\": 1}";
                 case "GET /version" -> "{\"Version\": \"28.0.0\", \"Arch\": \"amd64\"}";
                 case "GET /images/json", "GET /containers/json", "GET /networks" -> "[]";
-                case "GET /containers/real/json" -> RUNNING;
+                case "GET /containers/real/json" -> RUNNING.replace("PORT", databasePort);
                 default -> "{\"Id\": \"real\", \"Created\": \"2020-01-01T00:00:00Z\", \"Architecture\": \"amd64\"}";
             };
             exchange.sendResponseHeaders(200, 0);
@@ -83,7 +109,7 @@ class RealDockerTest {
         }
     }
 
-    private String run(String... options) throws Exception {
+    private String run(Class<?> program, String... options) throws Exception {
         HttpServer docker = HttpServer.create(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], 0), 0);
         docker.createContext("/", this::answer);
         docker.start();
@@ -93,7 +119,7 @@ class RealDockerTest {
                     "-XX:TieredStopAtLevel=1",
                     "-Duser.home=" + home));
             command.addAll(List.of(options));
-            command.add(Program.class.getName());
+            command.add(program.getName());
             ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
             builder.environment()
                     .keySet()
@@ -117,12 +143,12 @@ class RealDockerTest {
 
     @Test
     void otherImagesAndRefusedContainersGoToDocker() throws Exception {
-        assertThat(run())
+        assertThat(run(Program.class))
                 .contains(
                         "redis:7.0 is served as Redis",
                         "redis:7.1 goes to Docker, because the testkit refuses the files [/data/dump.rdb]",
                         "redis:7.2 goes to Docker, because other containers may reach it");
-        assertThat(created).containsExactly("postgres:16", "redis:7.1", "redis:7.2");
+        assertThat(created).containsExactly("mongo:8", "redis:7.1", "redis:7.2");
         assertThat(requests)
                 .containsSubsequence(
                         "PUT /containers/real/archive",
@@ -134,7 +160,14 @@ class RealDockerTest {
 
     @Test
     void settingSendsAllImagesToDocker() throws Exception {
-        assertThat(run("-Dembeddedcluster.dropIn=false")).doesNotContain("testkit-drop-in");
-        assertThat(created).containsExactly("redis:7.0", "postgres:16", "redis:7.1", "redis:7.2");
+        assertThat(run(Program.class, "-Dembeddedcluster.dropIn=false")).doesNotContain("testkit-drop-in");
+        assertThat(created).containsExactly("redis:7.0", "mongo:8", "redis:7.1", "redis:7.2");
     }
+
+@Test
+void databaseInDockerGetsALinkAndOnlyItsOwnDataIsRestored() throws Exception {
+try (PostgresServer server = PostgresServer.start(new PostgresServer.Setup("postgres", "", List.of()), List.of())) {
+databasePort = Integer.toString(HostPort.portOf(server.address()));
+assertThat(run(DatabaseProgram.class)).contains("postgres:16 runs in Docker, behind a link.", "volumes=0 linked=true table=null", "volumes=1 linked=true table=orders");
+}}
 }

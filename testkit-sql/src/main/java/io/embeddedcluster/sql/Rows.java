@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql;
 
+import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
@@ -21,19 +22,15 @@ public final class Rows {
 
     private static final int QUERY_SECONDS = 30;
 
-    /** Opens a connection to the server itself. */
-    interface Login {
-        Connection open() throws SQLException;
-    }
-
+    
     private final JoinedWorld world;
     private final Login login;
     private final String query;
     private final String table;
 
-    Rows(JoinedWorld world, DatabaseUrl url, Login login, String query) {
+    Rows(JoinedWorld world, Login login, String query) {
         List<SqlStatement> statements =
-                new SqlScanner(url.isMySql(), url.isMySql()).scan(StandardCharsets.UTF_8.encode(query));
+                new SqlScanner(login.url().isMySql(), login.url().isMySql()).scan(StandardCharsets.UTF_8.encode(query));
         if (statements.size() != 1 || statements.get(0).verb() != Verb.SELECT) {
             throw new IllegalArgumentException("query: \"" + query + "\" (expected: one SELECT from a table)");
         }
@@ -60,9 +57,7 @@ public final class Rows {
                 return values(rows);
             }
         } catch (SQLException failure) {
-            // DriverManager repeats the URL, which can have a password.
-            throw new EngineException("the rows of " + table + " cannot be read: "
-                    + String.valueOf(failure.getMessage()).replaceAll("(jdbc:\\w+):\\S*", "$1"));
+            throw new EngineException("the rows of " + table + " cannot be read: " + Login.withoutUrl(failure));
         }
     }
 

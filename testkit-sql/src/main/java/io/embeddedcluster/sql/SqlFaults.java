@@ -49,7 +49,7 @@ public final class SqlFaults {
     private SqlRequestFaults requests(String words, boolean areCommits, Predicate<EdgeRequest> isSelected) {
         RequestChoice choice = handle.on(node.name()).requests("SQL", VERBS).about("request", words, isSelected);
         return new SqlRequestFaults(
-                new RequestInjector.Plain(choice), areCommits, engine.url().isMySql());
+                new RequestInjector.Plain(choice), areCommits, engine.url().dialect());
     }
 
     /** Makes the open connections read-only from their next transaction on, as after a failover. They stay so, and new connections can write. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql;
 
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
@@ -12,10 +13,9 @@ public final class SqlLink {
     private final ClusterNode node;
     private final SqlEngine engine;
     private final SqlFaults faults;
-    private final Function<String, Rows> rows;
+    private final JoinedWorld world;
 
-    SqlLink(EngineHandle handle, Function<String, Rows> rows) {
-        this.rows = rows;
+    SqlLink(JoinedWorld world, EngineHandle handle) { this.world = world;
         node = handle.nodes().get(0);
         engine = (SqlEngine) ClusterParts.of(handle).engine();
         faults = new SqlFaults(handle, engine);
@@ -43,7 +43,7 @@ public final class SqlLink {
      * @throws IllegalArgumentException if the text is not one SELECT from a table
      */
     public Rows rows(String query) {
-        return rows.apply(query);
+        return new Rows(world, engine.database().login(), query);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.embeddedcluster.sql;
 
+import io.embeddedcluster.sql.internal.wire.Dialect;
+import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -17,13 +19,13 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
 
     private final RequestInjector.Plain requests;
     private final boolean areCommits;
-    private final boolean isMySql;
+    private final Dialect dialect;
 
-    SqlRequestFaults(RequestInjector.Plain requests, boolean areCommits, boolean isMySql) {
+    SqlRequestFaults(RequestInjector.Plain requests, boolean areCommits, Dialect dialect) {
         super(requests);
         this.requests = requests;
         this.areCommits = areCommits;
-        this.isMySql = isMySql;
+        this.dialect = dialect;
     }
 
     static Predicate<EdgeRequest> having(String kind, String words) {
@@ -69,7 +71,7 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
      * @throws IllegalArgumentException for MySQL and MariaDB
      */
     public Fault serializationFailure() {
-        require(!isMySql, "a serialization failure with MySQL or MariaDB (expected: deadlock())");
+        require(dialect != Dialect.MYSQL, "a serialization failure with MySQL or MariaDB (expected: deadlock())");
         return fail(SqlError.SERIALIZATION_FAILURE);
     }
 
@@ -79,7 +81,8 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
     }
 
     private Fault fail(SqlError error) {
-        return about("if", "possible", SqlMoment.canFailWith(error)).answerWithError(error.name());
+        if (dialect == Dialect.H2) { throw CallProtocol.refusal(); }
+return about("if", "possible", SqlMoment.canFailWith(error)).answerWithError(error.name());
     }
 
     /** Throws an {@link UnsupportedOperationException}, because nothing in production repeats a statement within its session. */
@@ -109,6 +112,6 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
     }
 
     private SqlRequestFaults with(RequestInjector.Plain other) {
-        return new SqlRequestFaults(other, areCommits, isMySql);
+        return new SqlRequestFaults(other, areCommits, dialect);
     }
 }

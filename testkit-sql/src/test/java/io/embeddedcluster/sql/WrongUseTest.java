@@ -1,5 +1,11 @@
 package io.embeddedcluster.sql;
 
+import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.embeddedcluster.internal.command.CommandTable;
+import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.command.LaunchedWorld;
+import io.embeddedcluster.internal.command.LaunchedSystem;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -15,7 +21,7 @@ class WrongUseTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "jdbc:h2:mem:shop;password=secret",
+                "jdbc:h2:mem:;password=secret",
                 "jdbc:postgresql://127.0.0.1:1,127.0.0.1:2/shop?password=secret",
                 "jdbc:mysql://shop:secret@127.0.0.1/shop"
             })
@@ -36,4 +42,13 @@ class WrongUseTest {
                 .hasMessageContaining("such as INSERT into orders");
         assertThatThrownBy(() -> db.rows("delete from orders")).hasMessageContaining("expected: one SELECT");
     }
+
+@Test
+void optionOfAProgramKeepsTheFormOfItsUrlAndRefusesAPassword() {
+Cluster cluster = Cluster.builder().brokers(1).start();
+try (LaunchedWorld program = new LaunchedWorld().add(new LaunchedSystem.Launched(cluster, List.of(), new CommandTable("command")))) {
+assertThat(program.open(List.of(), List.of("db=mysql://shop@127.0.0.1:1/shop"))).anyMatch(line -> line.matches("sql.db.url=mysql://shop@127.0.0.1:\\d{4,}/shop"));
+for (String wrong : List.of("other=mysql://shop:secret@127.0.0.1:1/shop", "mysql://127.0.0.1:1/shop?password=secret")) {
+assertThatThrownBy(() -> program.open(List.of(), List.of(wrong))).hasMessageStartingWith("--sql").hasMessageNotContaining("secret");
+}}}
 }

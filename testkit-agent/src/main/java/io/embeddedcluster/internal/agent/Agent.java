@@ -99,4 +99,7 @@ public final class Agent {
     public static boolean takeUseOfOtherProcess() {
         return Endpoint.takeUseOfOtherProcess();
     }
+
+/** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
+public static void ownServer(int port) { Endpoint.OWN_SERVERS.add(port); }
 }

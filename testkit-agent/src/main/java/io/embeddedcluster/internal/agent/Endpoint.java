@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.agent;
 
+import java.util.Set;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.HashMap;
@@ -27,7 +28,10 @@ final class Endpoint {
     /** The ends whose other end has not come yet, by the ports of the connection. */
     private static final Map<Integer, Endpoint> SINGLE = new HashMap<>();
 
-    private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
+    /** The ports of the servers in other processes that no other JVM uses. */
+static final Set<Integer> OWN_SERVERS = ConcurrentHashMap.newKeySet();
+
+private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
 
     volatile boolean isBlocking = true;
 
@@ -150,7 +154,7 @@ final class Endpoint {
             if (open.peer == null) {
                 open.lastReadRealNanos = System.nanoTime();
                 open.isAnswerDue = false;
-                HAS_USED_OTHER_PROCESS.compareAndSet(false, open.isClient);
+                HAS_USED_OTHER_PROCESS.compareAndSet(false, open.isClient && !OWN_SERVERS.contains(Short.toUnsignedInt((short) open.ports)));
             }
         }
     }

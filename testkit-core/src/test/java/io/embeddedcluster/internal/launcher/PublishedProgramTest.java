@@ -136,7 +136,7 @@ class PublishedProgramTest {
         try (LaunchedWorld world = new LaunchedWorld()) {
             return world.add(new LaunchedSystem.Launched(
                             other, KafkaOptions.addresses(cluster), AllCommands.of(cluster)))
-                    .open(List.of());
+                    .open(List.of(), List.of());
         }
     }
 }

@@ -29,7 +29,7 @@ final class CommandTrial implements Trial {
     CommandTrial(LaunchedWorld launched, CommandOptions options) {
         this.launched = launched;
         this.options = options;
-        this.addresses = Stream.concat(launched.logins().stream(), launched.openLinks(options.ofWorld.links).stream())
+        this.addresses = Stream.concat(launched.logins().stream(), launched.openLinks(options.ofWorld.links, options.ofWorld.databases).stream())
                 .toList();
     }
 

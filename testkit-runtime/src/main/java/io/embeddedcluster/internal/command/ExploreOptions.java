@@ -135,7 +135,7 @@ final class ExploreOptions {
                         .or(() -> JvmSettings.value(key)),
                 test.ofWorld.seed,
                 except,
-                Objects.requireNonNullElse(parallelism, test.ofWorld.links.isEmpty() ? ExplorationSpec.CALIBRATED : 1),
+                Objects.requireNonNullElse(parallelism, test.ofWorld.hasLinks() ? 1 : ExplorationSpec.CALIBRATED),
                 acceptedFinds());
     }
 

@@ -122,7 +122,7 @@ public final class ProgramOptions {
         ClusterProgram program = new ClusterProgram(readyFile);
         try (LaunchedWorld world = LaunchedWorld.start(systems, ofWorld.seed, history)) {
             CommandLine commandLine = Objects.requireNonNull(command).commandLine();
-            program.announce(world::close, world.open(ofWorld.links), commandLine.getOut());
+            program.announce(world::close, world.open(ofWorld.links, ofWorld.databases), commandLine.getOut());
             return obey(world.commands(), commandLine);
         }
     }

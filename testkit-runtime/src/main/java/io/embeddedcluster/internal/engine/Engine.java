@@ -193,4 +193,9 @@ public interface Engine extends AutoCloseable {
      */
     @Override
     void close();
+
+    /** {@return whether this link has come without a request of the test} It takes part in each exploration, but is no reason for an exploration. */
+    default boolean isAutomatic() {
+        return false;
+    }
 }

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param background the steps, topics and queues that an idle application still adds to, as a heartbeat does; null if the run had no time to learn them
  * @param withoutKills why no fault can kill the application; empty if a fault can
  * @param untriedLinks the links without requests, or with requests that they cannot read, each with its reason
+ * @param adviceOnData what the user must do so that each run has the same data; empty for nothing
+ * @param againstSkippedTime why the application needs real time; empty if it does not
  */
 record Baseline(
         MomentCounts counts,
@@ -34,6 +36,6 @@ record Baseline(
         @Nullable Set<String> background,
         Traces traces,
         String withoutKills,
-        List<String> untriedLinks,
+        List<String> untriedLinks, String adviceOnData, String againstSkippedTime,
         long seed)
         implements Serializable {}

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
+import java.util.function.Function;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.engine.Note;
@@ -129,7 +131,8 @@ public final class QuietRun extends Run {
             public void finish(Optional<Throwable> failure) throws Throwable {
                 try (log) {
                     if (failure.isPresent()) {
-                        throw failed(failure.get());
+                        ofMembers(world, SystemAdapter::adviceOnData).map(Note::new).ifPresent(failure.get()::addSuppressed);
+throw failed(failure.get());
                     }
                     Baseline baseline = isBaseline ? baseline(trial, counter.counts(), countsOfSetUp, log) : null;
                     check(world);
@@ -181,11 +184,14 @@ public final class QuietRun extends Run {
                 background,
                 traces,
                 withoutKills,
-                untriedLinks,
-                world.seed());
+                untriedLinks, ofMembers(world, SystemAdapter::adviceOnData).orElse(""), ofMembers(world, SystemAdapter::againstSkippedTime).orElse(""), world.seed());
     }
 
-    private static Optional<String> untried(ClusterParts link, StepLog log) {
+    private static Optional<String> ofMembers(JoinedWorld world, Function<SystemAdapter, Optional<String>> question) {
+return world.members().stream().flatMap(member -> question.apply(member.adapter()).stream()).findFirst();
+}
+
+private static Optional<String> untried(ClusterParts link, StepLog log) {
         String name = "the link " + link.cluster().nodes().get(0).name() + ", because ";
         boolean hasSteps = log.kinds().stream().anyMatch(kind -> kind.member().equals(link));
         Optional<String> unread = link.adapter().unreadReason();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -36,7 +37,8 @@ abstract class ClusterLifecycle extends FailureReports
         if (!isInCharge(context)) {
             return;
         }
-        NewInstances.requireSameCluster(system, context);
+        RunData.saveNewStores();
+NewInstances.requireSameCluster(system, context);
         useCluster(context);
         if (NestedRun.of(context).isPresent()) {
             NestedRun.closeWithClass(context);

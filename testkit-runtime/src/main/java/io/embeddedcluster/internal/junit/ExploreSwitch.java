@@ -158,7 +158,7 @@ final class ExploreSwitch {
                         isDemanded && ended.getExecutionException().isEmpty()));
     }
 
-    private static boolean isParallel(ExtensionContext test) {
+    static boolean isParallel(ExtensionContext test) {
         return test.getConfigurationParameter(SecondJunit.PARALLEL)
                 .filter(Boolean::parseBoolean)
                 .isPresent();
@@ -299,7 +299,7 @@ final class ExploreSwitch {
         candidate.fresh().replaceClustersOfOwner(order.seed());
         BooleanSupplier execution = () -> {
             NestedRun nested =
-                    NestedRun.execute(run, order.test(), order.seed(), test::getConfigurationParameter, () -> {});
+                    candidate.fresh().undoAfter(() -> NestedRun.execute(run, order.test(), order.seed(), test::getConfigurationParameter, () -> {}));
             runs.add(nested);
             return nested.find().isPresent() || nested.otherFailure().isPresent();
         };

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.RunData;
+import java.util.function.Supplier;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -48,5 +50,10 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
                 .findFirst()
                 .flatMap(ClusterDeclaration::otherOwner)
                 .ifPresent(owner -> owner.replace(template, seed));
+    }
+
+    /** Executes a run in the test's own JVM, and undoes it in the databases of containers, unless other tests can use them meanwhile. */
+    <T> T undoAfter(Supplier<T> run) {
+        return ExploreSwitch.isParallel(template) ? run.get() : RunData.undoAfter(run);
     }
 }

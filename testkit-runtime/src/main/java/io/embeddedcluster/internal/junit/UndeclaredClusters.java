@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.RunData;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * for each test. Without the switch and outside of a run, it does nothing.
  */
 public final class UndeclaredClusters extends FailureReports
-        implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private static volatile boolean hasSeenTest;
 
     /** Called by JUnit. */
@@ -25,7 +27,13 @@ public final class UndeclaredClusters extends FailureReports
 
     /** JUnit closes the oldest resource of a class last. So the explorations begin when the containers of the class have stopped. */
     @Override
-    public void beforeAll(ExtensionContext context) {
+    public void beforeAll(ExtensionContext context) throws ClassNotFoundException {
+if (RunData.isInRun()) {
+// A static initializer can start and fill a database, and no later run repeats it.
+Class<?> test = context.getRequiredTestClass();
+Class.forName(test.getName(), true, test.getClassLoader());
+RunData.saveNewStores();
+}
         if (ExploreSwitch.isOn(context)) {
             hasSeenTest = true;
             ExploreSwitch unusedReserved = ExploreSwitch.around(context);
@@ -33,7 +41,9 @@ public final class UndeclaredClusters extends FailureReports
     }
 
     @Override
-    public void interceptTestMethod(
+public void beforeEach(ExtensionContext context) { RunData.saveNewStores(); }
+
+@Override public void interceptTestMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
         Optional<NestedRun> nested = NestedRun.of(context);

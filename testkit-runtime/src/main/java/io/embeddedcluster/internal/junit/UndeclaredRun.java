@@ -35,7 +35,7 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     /** Which undeclared clusters belong to a run. */
     enum Mode {
         IGNORED,
-        /** Only the clusters that start during the run. */
+        /** Only the clusters that start during the run, and the automatic links. */
         ONLY_NEW,
         /** Also the lasting clusters. A new cluster stands in for each of them that allows it. */
         RENEWED,
@@ -96,7 +96,7 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     }
 
     private void begin() {
-        List<Member> earlier = mode == Mode.ONLY_NEW ? List.of() : RunningClusters.all();
+        List<Member> earlier = RunningClusters.all().stream().filter(member -> mode != Mode.ONLY_NEW || member.engine().isAutomatic()).toList();
         afterRun.add(RunningClusters.watch(this));
         for (Member member : earlier) {
             Supplier<Runnable> renewal = mode == Mode.RENEWED ? RENEWALS.get(member.cluster()) : null;
@@ -143,7 +143,13 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     synchronized void beginTest(Optional<JoinedWorld> declared, Runnable action) {
         test = Thread.currentThread();
         world = declared;
-        List<Member> running = RunningClusters.all();
+whenWorldRuns = action;
+joinAll();
+}
+
+/** A link must wait for the first cluster. */
+private void joinAll() {
+List<Member> running = RunningClusters.all();
         Stream.concat(started.stream(), lasting.stream())
                 .filter(running::contains)
                 .sorted(Comparator.comparing(Member::isLink))
@@ -151,11 +157,7 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
         world.ifPresent(joined -> lasting.stream()
                 .filter(running::contains)
                 .forEach(member -> joined.forgetEarlierTests(ClusterParts.of(member.cluster()))));
-        if (world.isPresent()) {
-            action.run();
-        } else {
-            whenWorldRuns = action;
-        }
+        world.ifPresent(any -> whenWorldRuns.run());
     }
 
     @Override
@@ -164,8 +166,7 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
         if (test != null && world.isPresent()) {
             join(member);
         } else if (Thread.currentThread().equals(test)) {
-            join(member);
-            world.ifPresent(any -> whenWorldRuns.run());
+            joinAll();
         } else if (ofSetUp.isPresent()) {
             ofSetUp.get().join(member);
         } else if (test == null && !member.isLink()) {

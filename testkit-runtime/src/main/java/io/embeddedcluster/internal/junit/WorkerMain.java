@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.Causes;
@@ -83,8 +84,7 @@ final class WorkerMain {
             } else {
                 NestedRun nested = SetUp.watch(
                         execute.run(),
-                        () -> NestedRun.execute(
-                                execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute)));
+                        () -> RunData.undoAfter(() -> NestedRun.execute(execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute))));
                 answer(execute, nested.find().map(Throwable.class::cast), nested.otherFailure());
             }
         }
@@ -95,11 +95,10 @@ final class WorkerMain {
         while (order instanceof Execute execute) {
             runs.beginRun(execute.seed());
             RunInvocation invocation = new RunInvocation(execute.run(), () -> meet(execute));
-            Optional<Throwable> find = SetUp.watch(execute.run(), () -> {
-                junit.accept(invocation);
-                return invocation.find();
-            });
-            runs.replaceClustersOfOwner(0);
+            Optional<Throwable> find = RunData.undoAfter(() -> {
+Optional<Throwable> ofRun = SetUp.watch(execute.run(), () -> { junit.accept(invocation); return invocation.find(); });
+runs.replaceClustersOfOwner(0);
+return ofRun; });
             answer(execute, find, invocation.otherFailure());
         }
     }

@@ -75,7 +75,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final Set<String> readByTest = new HashSet<>();
 
     private final Set<String> startsOfTest = new HashSet<>();
-    private final Successors successors = new Successors();
+    private final ReadsOfTest readsOfTest = new ReadsOfTest();
+private final Successors successors = new Successors();
     private final TestStack test = new TestStack();
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
@@ -111,7 +112,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         }
         wrongAddresses.add(occurrence);
         countAllNames(occurrence, sendLog.add(occurrence));
-        successors.add(occurrence);
+        readsOfTest.add(occurrence);
+successors.add(occurrence);
         if (occurrence.isEffect()) {
             note(lists, occurrence);
         } else if (occurrence.role() == RequestRole.RECEIVES) {
@@ -309,7 +311,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 first.widestName(),
                 first.subjects().stream().map(first::nameForAnyClient).toList(),
                 isOfApplication,
-                isReadingOfTest(first));
+                isReadingOfTest(first) || readsOfTest.have(first));
     }
 
     /** Without servers, the other end of a client can be an instance that listens. */

@@ -112,7 +112,10 @@ public final class SkippedTime {
         return call("takeUseOfOtherProcess").map(Boolean.class::cast).orElse(false);
     }
 
-    private static Optional<Object> call(String name, Object... arguments) {
+    /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
+public static void ownServer(int port) { call("ownServer", port); }
+
+private static Optional<Object> call(String name, Object... arguments) {
         return AGENT.map(agent -> {
             try {
                 return Stream.of(agent.getMethods())

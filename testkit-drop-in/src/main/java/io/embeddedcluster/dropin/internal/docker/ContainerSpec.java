@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.docker;
 
+import io.embeddedcluster.dropin.internal.image.DatabaseImage;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.embeddedcluster.dropin.internal.image.ImageName;
@@ -25,8 +26,9 @@ record ContainerSpec(JsonObject json) {
         return ImageName.parse(json.get("Image").getAsString());
     }
 
-    private Optional<JsonElement> at(String... path) {
-        Optional<JsonElement> element = Optional.of(json);
+    private Optional<JsonElement> at(String... path) { return at(json, path); }
+
+static Optional<JsonElement> at(JsonObject root, String... path) { Optional<JsonElement> element = Optional.of(root);
         for (String name : path) {
             element = element.map(parent -> parent.getAsJsonObject().get(name)).filter(child -> !child.isJsonNull());
         }
@@ -79,7 +81,14 @@ record ContainerSpec(JsonObject json) {
                 .isPresent();
     }
 
-    List<String> aliases() {
+    /** {@return false if the data can be older than the container, or can serve other JVMs: in a volume, or in a container for reuse} */
+boolean hasOnlyOwnData() {
+return !members("Labels").containsKey("org.testcontainers.hash")
+&& Stream.of("Mounts", "VolumesFrom").flatMap(name -> at("HostConfig", name).stream()).flatMap(JsonTrees::elements).findAny().isEmpty()
+&& texts("HostConfig", "Binds").stream().allMatch(bind -> bind.contains(":" + DatabaseImage.SCRIPTS) || bind.contains(":/etc/"));
+}
+
+List<String> aliases() {
         return members("NetworkingConfig", "EndpointsConfig").keySet().stream()
                 .flatMap(network -> texts("NetworkingConfig", "EndpointsConfig", network, "Aliases").stream())
                 .toList();

@@ -1,5 +1,7 @@
 package io.embeddedcluster.dropin.internal.docker;
 
+import io.embeddedcluster.dropin.internal.image.DatabaseImage;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.google.gson.JsonElement;
@@ -37,6 +39,7 @@ final class DockerApi implements DockerHttpClient {
     private static final Pattern OF_IMAGE = Pattern.compile("GET /images/(.+)/json");
 
     private final Optional<RealDocker> real;
+private final Optional<LinkedContainers> databases;
     private final Map<String, ServedContainer> containers = new ConcurrentHashMap<>();
 
     /** The calls that have created each container that has not started yet. */
@@ -50,6 +53,7 @@ final class DockerApi implements DockerHttpClient {
 
     DockerApi(Optional<RealDocker> real) {
         this.real = real;
+databases = real.map(LinkedContainers::new);
     }
 
     @Override
@@ -67,7 +71,9 @@ final class DockerApi implements DockerHttpClient {
                     new Call(request));
         } else if (container.matches() && moved.containsKey(container.group(2))) {
             return real.orElseThrow().execute(renamed(request, container.group(2)));
-        } else if (exec.matches() && outputs.containsKey(exec.group(1))) {
+        } else if (container.matches() && databases.filter(known -> known.have(container.group(2))).isPresent()) {
+return databases.orElseThrow().execute(container.group(2), container.group(1) + " " + container.group(3), request);
+} else if (exec.matches() && outputs.containsKey(exec.group(1))) {
             return exec.group(2).equals("start")
                     ? Answer.output(outputs.getOrDefault(exec.group(1), ""))
                     : endExec(exec.group(1));
@@ -86,7 +92,7 @@ final class DockerApi implements DockerHttpClient {
 
     private Optional<Function<Recipe, Servers>> offered(ImageName image) {
         return Images.find(image)
-                .filter(any -> real.map(docker -> docker.isLocal() && !Images.isHelper(image))
+                .filter(any -> real.map(docker -> docker.isLocal() && !Images.prefersDocker(image))
                         .orElse(true));
     }
 
@@ -98,7 +104,7 @@ final class DockerApi implements DockerHttpClient {
     private Response passOn(Request request, ImageName image) {
         return real.map(docker -> docker.execute(request))
                 .orElseGet(() ->
-                        Answer.failure("testkit-drop-in does not serve the image " + image + ", " + NO_DOCKER + "."));
+                        Answer.failure("testkit-drop-in does not serve the image " + image + ", " + NO_DOCKER + Images.lack(image).map(lack -> " (expected: " + lack + ")").orElse("") + "."));
     }
 
     private static Response withoutDocker(String line) {
@@ -126,10 +132,12 @@ final class DockerApi implements DockerHttpClient {
 
     private Response create(Call call) {
         ContainerSpec spec = new ContainerSpec(call.json());
-        Optional<Function<Recipe, Servers>> image = offered(spec.image());
+        Optional<DatabaseImage> database = DatabaseImage.of(spec.image());
+if (database.isPresent() && databases.isPresent() && Settings.linksDatabases()) { return databases.get().create(call, spec, database.get()); }
+Optional<Function<Recipe, Servers>> image = offered(spec.image());
         if (image.isEmpty()) {
             if (real.isPresent()
-                    && !Images.isHelper(spec.image())
+                    && !Images.prefersDocker(spec.image())
                     && Images.find(spec.image()).isPresent()) {
                 Served.announce(spec.image() + " goes to Docker, because Docker runs on the host "
                         + real.get().host() + ".");
@@ -150,9 +158,9 @@ final class DockerApi implements DockerHttpClient {
                     ? move(container, call, "the testkit refuses " + refusal.getMessage())
                     : Answer.failure("testkit-drop-in refuses for " + container.image() + ": " + refusal.getMessage()
                             + (real.isEmpty() ? ", " + NO_DOCKER : "") + ".");
-        } catch (UncheckedIOException portIsTaken) {
+        } catch (UncheckedIOException e) {
             return Answer.failure(
-                    "testkit-drop-in cannot start " + container.image() + ": " + portIsTaken.getMessage());
+                    "testkit-drop-in cannot start " + container.image() + ": " + e.getMessage());
         }
     }
 
@@ -226,14 +234,7 @@ final class DockerApi implements DockerHttpClient {
         if (created.getStatusCode() >= 300) {
             return created;
         }
-        try (created) {
-            moved.put(
-                    container.id(),
-                    JsonParser.parseReader(new InputStreamReader(created.getBody(), StandardCharsets.UTF_8))
-                            .getAsJsonObject()
-                            .get("Id")
-                            .getAsString());
-        }
+        moved.put(container.id(), Answer.read(created).get("Id").getAsString());
         for (Call upload : calls.subList(1, calls.size())) {
             Response stored = docker.execute(renamed(upload.request(), container.id()));
             if (stored.getStatusCode() >= 300) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.docker;
 
+import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import io.embeddedcluster.dropin.internal.image.Images;
 import io.embeddedcluster.dropin.internal.image.Recipe;
@@ -175,15 +176,15 @@ final class ServedContainer implements Surroundings {
     }
 
     synchronized void pause() {
-        if (servers().cluster().isEmpty()) {
+        if (servers().nodes().isEmpty()) {
             throw new IllegalArgumentException("a pause (expected: a toxic instead)");
         }
-        nodes().filter(ClusterNode::isRunning).forEach(ClusterNode::pause);
+        servers().nodes().stream().filter(NodeControl::isRunning).forEach(NodeControl::pause);
         status = "paused";
     }
 
     synchronized void unpause() {
-        nodes().filter(ClusterNode::isPaused).forEach(ClusterNode::resume);
+        servers().nodes().stream().filter(NodeControl::isPaused).forEach(NodeControl::resume);
         status = "running";
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.sql.internal.server.PostgresPrograms;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import java.util.Map;
 import java.util.Optional;
@@ -24,19 +25,21 @@ public final class Images {
                 RabbitServers::start,
                 "apache/(activemq|activemq-classic|activemq-artemis|artemis)",
                 Images::startJms,
-                "shopify/toxiproxy",
-                ProxyServers::new,
+                "postgres", PostgresServers::start,
+"shopify/toxiproxy", ProxyServers::new,
                 "testcontainers/ryuk",
                 recipe -> new ReaperServers());
         return all.entrySet().stream()
-                .filter(entry -> image.is(entry.getKey()))
+                .filter(entry -> image.is(entry.getKey()) && lack(image).isEmpty())
                 .map(Map.Entry::getValue)
                 .findFirst();
     }
 
-    /** {@return whether the image only serves other containers, so that it must run in Docker if there is a Docker} */
-    public static boolean isHelper(ImageName image) {
-        return image.is("shopify/toxiproxy") || isReaper(image);
+    /** {@return what the user must add, so that this module can serve an image} */
+public static Optional<String> lack(ImageName image) { return Optional.of(PostgresPrograms.EXPECTED).filter(any -> image.is("postgres") && !PostgresPrograms.exist()); }
+
+/** {@return whether the image runs in Docker if there is a Docker} It serves other containers, or it is a database, whose version matters. */
+public static boolean prefersDocker(ImageName image) { return image.is("shopify/toxiproxy|postgres") || isReaper(image);
     }
 
     /** {@return whether Testcontainers itself starts this image, to remove the other containers after the tests} */

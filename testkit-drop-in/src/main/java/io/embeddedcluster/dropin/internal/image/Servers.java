@@ -1,5 +1,7 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
@@ -12,10 +14,13 @@ public interface Servers extends AutoCloseable {
     /** {@return what the servers are, as in {@code Kafka 3.6}} */
     String description();
 
-    /** {@return the cluster; empty for a helper such as Toxiproxy} */
+    /** {@return the cluster; empty for a database, and for a helper such as Toxiproxy} */
     Optional<RunningCluster> cluster();
 
-    /** {@return the address on this machine for each port of the container} */
+    /** {@return the nodes that a pause of the container freezes} */
+default List<NodeControl> nodes() { return cluster().map(running -> List.<NodeControl>copyOf(ClusterParts.of(running).engine().nodes())).orElse(List.of()); }
+
+/** {@return the address on this machine for each port of the container} */
     Map<Integer, String> addresses();
 
     /** {@return the lines of the real server's log for which tests wait} */

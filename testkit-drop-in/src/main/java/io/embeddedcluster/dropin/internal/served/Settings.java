@@ -21,15 +21,13 @@ public final class Settings {
      * @throws IllegalArgumentException if the setting is wrong
      */
     public static boolean isOn() {
-        String value = PlatformFile.setting(ConfigurationParameters.DROP_IN).orElse("true");
-        if (!value.matches("true|false")) {
-            throw new IllegalArgumentException(
-                    ConfigurationParameters.DROP_IN + ": " + value + " (expected: true or false)");
-        }
-        return value.equals("true");
+        return PlatformFile.isOn(ConfigurationParameters.DROP_IN);
     }
 
-    /** {@return the seed for a new cluster; 0 for any seed} */
+    /** {@return whether the database of a container gets a link} */
+public static boolean linksDatabases() { return PlatformFile.isOn(ConfigurationParameters.SQL_LINKS); }
+
+/** {@return the seed for a new cluster; 0 for any seed} */
     public static long seed() {
         return UndeclaredRun.current()
                 .map(UndeclaredRun::seed)

@@ -1,5 +1,8 @@
 package io.embeddedcluster.sql.internal.engine;
 
+import io.embeddedcluster.sql.internal.wire.Dialect;
+import io.embeddedcluster.sql.internal.wire.CallProtocol;
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -25,7 +28,9 @@ import java.util.Set;
 /** Runs one node that passes each connection on to a database. */
 public final class SqlEngine extends LiveEngine {
 
-    private final DatabaseUrl url;
+    private final Database database;
+private final boolean isAutomatic;
+private final AtomicBoolean hasFailedOver = new AtomicBoolean();
     private final PlainRecording recording;
     private final SqlHistory history;
     private final NodeSlot<SqlNode> slot;
@@ -36,13 +41,12 @@ public final class SqlEngine extends LiveEngine {
      *
      * @throws IllegalArgumentException if the host of the URL is unknown
      */
-    public SqlEngine(String name, DatabaseUrl url, long seed) {
-        this(name, url, url.server(), new LiveNodes(LiveNodes.seedFor(seed)));
+    public SqlEngine(String name, Database database, boolean isAutomatic, long seed) { this(name, database, isAutomatic, database.login().url().server(), new LiveNodes(LiveNodes.seedFor(seed)));
     }
 
-    private SqlEngine(String name, DatabaseUrl url, SqlNode.Server server, LiveNodes live) {
+    private SqlEngine(String name, Database database, boolean isAutomatic, SqlNode.Server server, LiveNodes live) {
         super(live);
-        this.url = url;
+        this.database = database; this.isAutomatic = isAutomatic;
         recording = new PlainRecording(journal()::tick);
         history = new SqlHistory(this, recording);
         slot = live.add(
@@ -70,14 +74,25 @@ public final class SqlEngine extends LiveEngine {
 
     /** {@return the URL of the server} */
     public DatabaseUrl url() {
-        return url;
-    }
+        return database.login().url(); }
+
+/** {@return the database behind the link} */
+public Database database() { return database; }
+
+@Override
+public boolean isAutomatic() { return isAutomatic; }
 
     /** Makes the present connections read-only. */
     public void failOver() {
         requireOpen();
-        Optional<Integer> unusedCount = slot.ask("fail over", SqlNode::failOver);
-    }
+if (url().dialect() == Dialect.H2) { throw CallProtocol.refusal(); }
+hasFailedOver.set(true);
+Optional<Integer> unusedCount = slot.ask("fail over", SqlNode::failOver); }
+
+/** {@return whether connections have become read-only since the last call} */
+public boolean takeFailover() { return hasFailedOver.getAndSet(false); }
+
+Optional<String> useOfClock() { return slot.ask("name a use of the clock", SqlNode::useOfClock).flatMap(name -> name); }
 
     boolean hasSeveralWriters() {
         return slot.ask("count its writers", SqlNode::hasSeveralWriters).orElse(false);
@@ -128,6 +143,6 @@ public final class SqlEngine extends LiveEngine {
 
     @Override
     protected void closeNodes() {
-        Closings.runAll(List.of(super::closeNodes, recording::close));
+        Closings.runAll(List.of(super::closeNodes, recording::close, isClosed() ? () -> {} : database.closing()));
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.link;
 
+import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -41,8 +42,8 @@ public final class Exchange {
             serve(() -> connection.transaction.answered(request));
             return;
         }
-        if (moment.writes()) {
-            node.noteWriter(connection.peer());
+        request.statements().stream().filter(SqlStatement::comparesClock).forEach(node::noteUseOfClock);
+if (moment.writes()) { node.noteWriter(connection.peer());
         }
         if (node.history.isOn()) {
             beginMicros = node.history.tick();
@@ -110,9 +111,10 @@ public final class Exchange {
         boolean hasFailed = !session.sqlState().isEmpty();
         boolean hasActed = connection.transaction.hasActed(moment.statement());
         connection.transaction.answered(request);
-        String detail = hasFailed
+        String rows = session.rowCount() == Session.SOME_ROWS ? "some" : Long.toString(session.rowCount());
+String detail = hasFailed
                 ? "error=" + session.sqlState()
-                : isRolledBack ? ROLLED_BACK : isCommit ? "result=committed" : "rows=" + session.rowCount();
+                : isRolledBack ? ROLLED_BACK : isCommit ? "result=committed" : "rows=" + rows;
         Runnable delivery = () -> {
             if (node.history.isOn()) {
                 node.history.end(

@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.link;
 
+import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.passage.Passage;
@@ -66,9 +67,11 @@ final class SqlConnection {
         this.node = node;
         this.client = client;
         failoverCount = node.failoverCount();
-        protocol = node.server.isMySql()
-                ? new MySqlProtocol(node.server.allowsTls())
-                : new PostgresProtocol(node.server.allowsTls(), client::send);
+        protocol = switch (node.server.dialect()) {
+case POSTGRESQL -> new PostgresProtocol(node.server.allowsTls(), client::send);
+case MYSQL -> new MySqlProtocol(node.server.allowsTls());
+case H2 -> new CallProtocol();
+};
         transaction = new Transaction(node.host.name().value(), protocol.session());
     }
 

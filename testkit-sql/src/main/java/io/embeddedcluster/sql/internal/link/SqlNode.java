@@ -1,5 +1,8 @@
 package io.embeddedcluster.sql.internal.link;
 
+import io.embeddedcluster.sql.internal.wire.Dialect;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import java.util.Optional;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.host.Host;
@@ -17,14 +20,15 @@ public final class SqlNode implements NodeProgram {
     final PlainRecording history;
     private final SortedSet<String> unreadFeatures = new TreeSet<>();
     private final Set<String> firstWriters = new LinkedHashSet<>();
-    private int failoverCount;
+    private Optional<String> useOfClock = Optional.empty();
+private int failoverCount;
 
     /**
      * The database behind a link.
      *
      * @param allowsTls whether clients may use TLS, which the link cannot read
      */
-    public record Server(String address, int port, boolean isMySql, boolean allowsTls) {}
+    public record Server(String address, int port, Dialect dialect, boolean allowsTls) {}
 
     /** Makes a node that does not listen yet. */
     public SqlNode(Host host, Server server, PlainRecording history) {
@@ -58,7 +62,12 @@ public final class SqlNode implements NodeProgram {
         return List.copyOf(unreadFeatures);
     }
 
-    void noteWriter(String peer) {
+    void noteUseOfClock(SqlStatement statement) { useOfClock = Optional.of(statement.words()); }
+
+/** {@return the name of a statement that has selected its rows by the clock of the server} */
+public Optional<String> useOfClock() { return useOfClock; }
+
+void noteWriter(String peer) {
         if (!hasSeveralWriters()) {
             firstWriters.add(peer);
         }

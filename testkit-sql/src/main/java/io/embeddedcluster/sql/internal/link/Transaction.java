@@ -101,7 +101,7 @@ final class Transaction {
         return session.sqlState().isEmpty()
                 && switch (statement.verb()) {
                     case CALL, TRUNCATE, COMMIT, LOGIN -> true;
-                    default -> session.rowCount() > 0;
+                    default -> session.rowCount() != 0;
                 };
     }
 

@@ -6,18 +6,19 @@ package io.embeddedcluster.sql.internal.text;
  * @param target a table without its schema, a function as in {@code place()}, or an empty text
  * @param waitsForRows whether the statement locks rows that exist, and waits if another transaction has them
  * @param maySetIsolation whether the isolation level can differ afterwards
+ * @param comparesClock whether a condition reads the clock of the server
  * @param beginIndex the index of the first byte of the statement in its request
  */
-public record SqlStatement(Verb verb, String target, boolean waitsForRows, boolean maySetIsolation, int beginIndex) {
+public record SqlStatement(Verb verb, String target, boolean waitsForRows, boolean maySetIsolation, boolean comparesClock, int beginIndex) {
 
     /** {@return a statement that has no text} */
     public static SqlStatement of(Verb verb) {
-        return new SqlStatement(verb, "", false, false, 0);
+        return new SqlStatement(verb, "", false, false, false, 0);
     }
 
     /** {@return this statement at another place} */
     public SqlStatement at(int index) {
-        return new SqlStatement(verb, target, waitsForRows, maySetIsolation, index);
+        return new SqlStatement(verb, target, waitsForRows, maySetIsolation, comparesClock, index);
     }
 
     /** {@return whether the statement runs a function or a procedure, which can write to any table} */

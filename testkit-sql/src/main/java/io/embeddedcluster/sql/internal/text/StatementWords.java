@@ -27,7 +27,8 @@ record StatementWords(List<Token> tokens) {
             "(");
     private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE");
     private static final Set<String> QUERIES = Set.of("SELECT", "WITH", "VALUES");
-    private static final Pattern CATALOG = Pattern.compile("PG_.*|(INFORMATION|PERFORMANCE)_SCHEMA|MYSQL|DUAL");
+    private static final Set<String> CLOCKS = Set.of("NOW", "CURRENT_TIMESTAMP", "LOCALTIMESTAMP", "CLOCK_TIMESTAMP", "STATEMENT_TIMESTAMP", "TRANSACTION_TIMESTAMP", "UTC_TIMESTAMP", "SYSDATE");
+private static final Pattern CATALOG = Pattern.compile("PG_.*|(INFORMATION|PERFORMANCE)_SCHEMA|MYSQL|DUAL");
     private static final SqlStatement OTHER = SqlStatement.of(Verb.OTHER);
 
     SqlStatement read() {
@@ -38,7 +39,8 @@ record StatementWords(List<Token> tokens) {
                 || key(0).equals("DISCARD")
                 || has("ISOLATION")
                 || has("SET_CONFIG");
-        return new SqlStatement(found.verb(), found.target(), found.waitsForRows(), maySetIsolation, 0);
+        boolean comparesClock = tokens.subList(find("WHERE"), tokens.size()).stream().anyMatch(token -> CLOCKS.contains(token.key()));
+return new SqlStatement(found.verb(), found.target(), found.waitsForRows(), maySetIsolation, comparesClock, 0);
     }
 
     private SqlStatement from(int index) {
@@ -60,7 +62,7 @@ record StatementWords(List<Token> tokens) {
             case "LOAD" -> has("TABLE") ? ofTable(Verb.COPY, find("TABLE"), false) : OTHER;
             case "COPY" ->
                 key(index + 1).equals("(") ? query() : ofTable(has("TO") ? Verb.SELECT : Verb.COPY, index, false);
-            case "CALL" -> new SqlStatement(Verb.CALL, name(index + 1) + "()", false, false, 0);
+            case "CALL" -> new SqlStatement(Verb.CALL, name(index + 1) + "()", false, false, false, 0);
             case "BEGIN" -> has("ATOMIC") ? OTHER : SqlStatement.of(Verb.BEGIN);
             case "START" -> has("TRANSACTION") ? SqlStatement.of(Verb.BEGIN) : OTHER;
             case "COMMIT", "END" -> SqlStatement.of(Verb.COMMIT);
@@ -76,8 +78,7 @@ record StatementWords(List<Token> tokens) {
                 verb,
                 name(tableAfter(verbIndex)),
                 locksRows && !key(find("SKIP") + 1).equals("LOCKED") && !has("NOWAIT"),
-                false,
-                0);
+                false, false, 0);
     }
 
     /** {@code EXTRACT(day FROM placed)} names no table, so each bracket remembers whether it has a query. */
@@ -119,7 +120,7 @@ record StatementWords(List<Token> tokens) {
         return !name(index).isEmpty()
                         && key(end + 1).equals("(")
                         && !key(end + 2).equals(")")
-                ? new SqlStatement(Verb.SELECT, name(index) + "()", false, false, 0)
+                ? new SqlStatement(Verb.SELECT, name(index) + "()", false, false, false, 0)
                 : OTHER;
     }
 

@@ -1,0 +1,2 @@
+create table shipments (id serial, item text);
+insert into shipments (item) values ('sample');

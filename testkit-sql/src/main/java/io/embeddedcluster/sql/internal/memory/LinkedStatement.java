@@ -1,0 +1,59 @@
+package io.embeddedcluster.sql.internal.memory;
+
+import java.sql.Statement;
+import java.util.stream.Stream;
+import java.util.stream.LongStream;
+import io.embeddedcluster.sql.internal.wire.Session;
+import java.util.stream.IntStream;
+import java.sql.ResultSet;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.lang.reflect.Method;
+/** A statement of H2 whose executions pass a link. */
+final class LinkedStatement extends Wrapper<Statement> {
+    private final LinkedConnection connection;
+    private final Object ownerProxy;
+    private final Optional<String> prepared;
+    private final List<String> batch = new ArrayList<>();
+
+    /** @param arguments of the call that has made the statement */
+    LinkedStatement(Statement target, LinkedConnection connection, Object ownerProxy, Object[] arguments) {
+        super(target);
+        this.connection = connection;
+        this.ownerProxy = ownerProxy;
+        prepared = textIn(arguments);
+    }
+
+    private static Optional<String> textIn(Object[] arguments) {
+        return Stream.of(arguments).limit(1).filter(String.class::isInstance).map(String.class::cast).findFirst();
+    }
+
+    @Override
+    @Nullable Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
+        String name = method.getName();
+        if (name.equals("getConnection")) { return ownerProxy; }
+        String sql = name.startsWith("execute") ? textIn(arguments).or(() -> prepared).orElseGet(() -> String.join("\n;", batch)) : null;
+        if (name.equals("addBatch")) {
+            textIn(arguments).ifPresent(batch::add);
+        } else if (name.endsWith("Batch")) {
+            batch.clear();
+        }
+        return sql == null ? pass(method, arguments) : connection.send(sql, opener -> pass(method, arguments), this::rowCount);
+    }
+
+    private long rowCount(@Nullable Object result) throws SQLException {
+        if (result instanceof ResultSet rows) {
+            return rows.isBeforeFirst() ? Session.SOME_ROWS : 0;
+        } else if (result instanceof Boolean hasRows) {
+            return hasRows ? rowCount(target.getResultSet()) : target.getUpdateCount();
+        } else if (result instanceof int[] counts) {
+            return IntStream.of(counts).sum();
+        } else if (result instanceof long[] counts) {
+            return LongStream.of(counts).sum();
+        }
+        return result instanceof Number count ? count.longValue() : 0;
+    }
+}

@@ -1,0 +1,40 @@
+package io.embeddedcluster.sql.internal.memory;
+
+import org.jspecify.annotations.Nullable;
+import java.sql.SQLException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.InvocationHandler;
+/** Stands in for one object of H2. */
+abstract class Wrapper<T> implements InvocationHandler {
+    final T target;
+
+    Wrapper(T target) { this.target = target; }
+
+    abstract @Nullable Object handle(Object proxy, Method method, Object[] arguments) throws SQLException;
+
+    final <P> P as(Class<P> type) {
+        return type.cast(Proxy.newProxyInstance(Wrapper.class.getClassLoader(), new Class<?>[] {type}, this));
+    }
+
+    @Override
+    public final @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws SQLException {
+        Object[] arguments = given == null ? new Object[0] : given;
+        return switch (method.getName()) {
+            case "equals" -> proxy == arguments[0];
+            case "hashCode", "toString" -> pass(method, arguments);
+            case "unwrap" -> ((Class<?>) arguments[0]).isInstance(proxy) ? proxy : pass(method, arguments);
+            default -> handle(proxy, method, arguments);
+        };
+    }
+
+    /** Calls H2 on this thread. */
+    final @Nullable Object pass(Method method, Object[] arguments) throws SQLException {
+        try {
+            return method.invoke(target, arguments);
+        } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof SQLException known) { throw known; }
+            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.embeddedcluster.sql.internal.server;
+
+import java.util.HashMap;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Iterator;
+import java.util.List;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import io.embeddedcluster.internal.worker.SkippedTime;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.embeddedcluster.internal.host.live.PortReservation;
+/** One real server on 127.0.0.1, with new files. It ends at the latest with this JVM. Threading: any thread but an event loop. */
+public final class PostgresServer implements AutoCloseable {
+    /** The locale of the official image, and then the locales that sort by bytes. */
+    private static final List<String> LOCALES = List.of("en_US.UTF-8", "C.UTF-8", "C");
+
+    /** initdb takes a second, so each server gets a copy of its files. */
+    private static final Map<Setup, Template> TEMPLATES = new HashMap<>();
+
+    private final PostgresPrograms programs = PostgresPrograms.get();
+    private final Path data = programs.newFolder();
+    private final Template template;
+    private final PortReservation port;
+
+    /**
+     * The choices that the files of a server keep.
+     *
+     * @param password of the superuser; if it is empty, the server accepts each login
+     * @param options of initdb
+     */
+    public record Setup(String user, String password, List<String> options) {}
+
+    private record Template(Path data, String version, String locale) {}
+
+    private PostgresServer(Setup setup) throws IOException {
+        template = template(programs, setup);
+        port = PortReservation.forProcess("PostgreSQL", 0);
+    }
+
+    /**
+     * Starts a server that has only the database {@code postgres}.
+     *
+     * @param settings lines of {@code postgresql.conf}
+     * @throws UncheckedIOException if the programs are missing, or refuse a setting
+     */
+    public static PostgresServer start(Setup setup, List<String> settings) {
+        try {
+            PostgresServer server = new PostgresServer(setup);
+            server.launch(settings);
+            return server;
+        } catch (IOException e) {
+            throw new UncheckedIOException("PostgreSQL cannot start: " + e.getMessage(), e);
+        }
+    }
+
+    private static synchronized Template template(PostgresPrograms programs, Setup setup) throws IOException {
+        for (Iterator<String> locales = LOCALES.iterator(); !TEMPLATES.containsKey(setup); ) {
+            try {
+                TEMPLATES.put(setup, initialize(programs, setup, locales.next()));
+            } catch (IOException mayLackLocale) {
+                if (!locales.hasNext()) { throw mayLackLocale; }
+            }
+        }
+        return Objects.requireNonNull(TEMPLATES.get(setup));
+    }
+
+    private static Template initialize(PostgresPrograms programs, Setup setup, String locale) throws IOException {
+        Path data = programs.newFolder().resolve("data");
+        List<String> options = new ArrayList<>(List.of("-D", data.toString(), "-U", setup.user(), "-E", "UTF8", "--locale=" + locale, "--lc-messages=C", "--no-sync", "--wal-segsize=1"));
+        if (!setup.password().isEmpty()) {
+            options.addAll(List.of("--auth=password", "--pwfile=" + programs.handOver(Files.writeString(data.resolveSibling("password"), setup.password()))));
+        }
+        options.addAll(setup.options());
+        programs.run("initdb", options);
+        return new Template(data, Files.readString(data.resolve("PG_VERSION")).strip(), locale);
+    }
+
+    private void launch(List<String> settings) throws IOException {
+        Path log = data.resolve("server.log");
+        try (Stream<Path> files = Files.walk(template.data())) {
+            for (Path file : files.skip(1).toList()) {
+                programs.handOver(Files.copy(file, data.resolve(template.data().relativize(file))));
+            }
+            List<String> lines = new ArrayList<>(List.of("fsync = off", "max_wal_size = 256MB"));
+            lines.addAll(settings);
+            lines.addAll(List.of("listen_addresses = '127.0.0.1'", "port = " + port.address().getPort(), "unix_socket_directories = ''"));
+            Files.write(data.resolve("postgresql.conf"), lines, StandardOpenOption.APPEND);
+            programs.run("pg_ctl", List.of("start", "-w", "-D", data.toString(), "-l", log.toString()));
+            SkippedTime.ownServer(port.address().getPort());
+        } catch (IOException e) {
+            port.close();
+            throw Files.exists(log) ? new IOException(Files.readString(log, StandardCharsets.ISO_8859_1).strip(), e) : e;
+        }
+    }
+
+    /** {@return the address as {@code host:port}} */
+    public String address() { return "127.0.0.1:" + port.address().getPort(); }
+
+    /** {@return the major version, as in {@code 16}} */
+    public String version() { return template.version(); }
+
+    /** {@return whether this machine lacks the locale of the official image} */
+    public boolean sortsByBytes() { return !template.locale().equals(LOCALES.get(0)); }
+
+    @Override
+    public void close() {
+        try (port) {
+            programs.stop(data);
+            JanitorMain.delete(data.toFile());
+        } catch (IOException e) {
+            throw new UncheckedIOException("PostgreSQL cannot stop: " + e.getMessage(), e);
+        }
+    }
+}
