@@ -59,6 +59,11 @@
     </dependency>
     <dependency>
       <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-sql</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-redis</artifactId>
       <scope>provided</scope>
     </dependency>

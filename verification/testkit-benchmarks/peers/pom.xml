@@ -31,6 +31,7 @@
     <module>activemq.xml</module>
     <module>testkit-rocketmq.xml</module>
     <module>rocketmq.xml</module>
+    <module>testkit-sql.xml</module>
   </modules>
 
   <properties>

@@ -1,41 +1,44 @@
 package io.embeddedcluster.dropin;
 
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.context.annotation.Bean;
-import org.springframework.kafka.annotation.KafkaListener;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Duration;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.beans.factory.annotation.Value;
-import com.zaxxer.hikari.HikariDataSource;
-import org.springframework.kafka.core.KafkaTemplate;
-import java.util.List;
-import org.testcontainers.containers.PostgreSQLContainer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Test;
-import java.util.function.Supplier;
-import org.springframework.kafka.test.context.EmbeddedKafka;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Tag;
-import java.util.stream.Stream;
-import org.springframework.test.context.DynamicPropertySource;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.test.context.EmbeddedKafka;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.jdbc.Sql;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.testcontainers.containers.PostgreSQLContainer;
+
 /** The switch explores a service with Kafka and a database that outlasts its runs. The tests know nothing of the testkit. */
 @Timeout(600)
 @Tag("comparison")
 @SuppressWarnings("deprecation") // Testcontainers 2 has moved the container.
 class ExploredDatabaseTest {
-    private static final String ALL_BUT_LOSSES = "close-,late-,outage,restart-,context,read-only,then,of topic,of group,by client,IDLE,LOGIN";
+    private static final String ALL_BUT_LOSSES =
+            "close-,late-,outage,restart-,context,read-only,then,of topic,of group,by client,IDLE,LOGIN";
     private static final String SERVERS = "spring.kafka.bootstrap-servers=${spring.embedded.kafka.brokers}";
 
     @ParameterizedTest
@@ -43,7 +46,10 @@ class ExploredDatabaseTest {
     void repeatedCommitIsFound(Class<?> testCase) {
         Build build = Build.withSwitch(testCase, ALL_BUT_LOSSES);
 
-        assertThat(build.failures).singleElement().asString().contains("the COMMIT was done, and its answer was lost", "at(\"COMMIT after INSERT into shipments\")");
+        assertThat(build.failures)
+                .singleElement()
+                .asString()
+                .contains("the COMMIT was done, and its answer was lost", "at(\"COMMIT after INSERT into shipments\")");
         assertThat(build.summary()).doesNotContain("The cases run", "does not restore", "at SELECT from shipments");
     }
 
@@ -81,7 +87,8 @@ class ExploredDatabaseTest {
 
         @KafkaListener(id = "shipper", topics = "orders")
         void ship(String order) {
-            new TransactionTemplate(new DataSourceTransactionManager(pool)).executeWithoutResult(status -> new JdbcTemplate(pool).update(insert, order));
+            new TransactionTemplate(new DataSourceTransactionManager(pool))
+                    .executeWithoutResult(status -> new JdbcTemplate(pool).update(insert, order));
         }
     }
 
@@ -97,7 +104,8 @@ class ExploredDatabaseTest {
 
         @Test
         void eachOrderIsShipped() {
-            Supplier<List<String>> items = () -> new JdbcTemplate(pool).queryForList("select item from shipments order by id", String.class);
+            Supplier<List<String>> items =
+                    () -> new JdbcTemplate(pool).queryForList("select item from shipments order by id", String.class);
             assertThat(items.get()).containsExactly("sample");
             Stream.of("coat", "hat").forEach(order -> shop.send("orders", order).join());
             await().atMost(Duration.ofSeconds(30)).until(() -> items.get().contains("hat"));
@@ -115,12 +123,15 @@ class ExploredDatabaseTest {
         static final PostgreSQLContainer<?> POSTGRES = started();
 
         @DynamicPropertySource
-        static void connect(DynamicPropertyRegistry properties) { properties.add("url", POSTGRES::getJdbcUrl); }
+        static void connect(DynamicPropertyRegistry properties) {
+            properties.add("url", POSTGRES::getJdbcUrl);
+        }
     }
 
     @TestPropertySource(properties = "insert=insert into shipments (item) select ? except select item from shipments")
     static class TwinTestCase extends Ordering {
-        static final PostgreSQLContainer<?> POSTGRES = new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
+        static final PostgreSQLContainer<?> POSTGRES =
+                new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
 
         @DynamicPropertySource
         static void connect(DynamicPropertyRegistry properties) {

@@ -1,22 +1,28 @@
 package io.embeddedcluster.dropin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.sql.SqlLink;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.testcontainers.containers.PostgreSQLContainer;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.embeddedcluster.sql.Sql;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testcontainers.images.builder.Transferable;
-import org.junit.jupiter.api.BeforeEach;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.testcontainers.containers.PostgreSQLContainer;
+import org.testcontainers.images.builder.Transferable;
+
 /** Without Docker, the programs of PostgreSQL come from the class path. */
 @Timeout(180)
 @Tag("slow")
@@ -24,26 +30,41 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @SuppressWarnings("deprecation") // Testcontainers 2 has moved the class.
 class PostgresContainerTest {
     @BeforeEach
-    void requireNoDocker() { WithoutDocker.assume(); }
+    void requireNoDocker() {
+        WithoutDocker.assume();
+    }
 
-    private static JdbcTemplate connect(String url, String password) { return new JdbcTemplate(new DriverManagerDataSource(url, "test", password)); }
+    private static JdbcTemplate connect(String url, String password) {
+        return new JdbcTemplate(new DriverManagerDataSource(url, "test", password));
+    }
 
     @Test
-    void loginSettingsScriptsAndFaultsAct() {
+    void loginSettingsScriptsAndFaultsAct(@TempDir Path scripts) throws IOException {
+        Files.writeString(scripts.resolve("0.sql"), "create database other");
         try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:9.6-alpine")) {
-            container.withDatabaseName("My-Shop").withCommand("postgres -c work_mem=7MB").withInitScript("shipments.sql")
-                    .withCopyToContainer(Transferable.of("create database other;\r\n\\c other\r\ncreate table stock as select 3 as amount"), "/docker-entrypoint-initdb.d/1.sql")
+            container
+                    .withDatabaseName("My-Shop")
+                    .withCommand("postgres -c work_mem=7MB")
+                    .withInitScript("shipments.sql")
+                    .withFileSystemBind(scripts.toString(), "/docker-entrypoint-initdb.d")
+                    .withCopyToContainer(
+                            Transferable.of("\\c other\r\ncreate table stock as select 3 as amount"),
+                            "/docker-entrypoint-initdb.d/1.sql")
                     .start();
             String url = container.getJdbcUrl();
             JdbcTemplate sql = connect(url, "test");
             SqlLink link = Sql.linkOf(DropIn.world());
             link.faults().commit().once().serveAndReset();
 
-            assertThatThrownBy(() -> sql.update("insert into shipments (item) values ('coat')")).hasMessageContaining("I/O error");
+            assertThatThrownBy(() -> sql.update("insert into shipments (item) values ('coat')"))
+                    .hasMessageContaining("I/O error");
             assertThat(link.rows("select item from shipments").values()).containsExactly("sample", "coat");
             assertThat(sql.queryForObject("show work_mem", String.class)).isEqualTo("7MB");
-            assertThat(connect(url.replace("My-Shop", "other"), "test").queryForObject("select amount from stock", Integer.class)).isEqualTo(3);
-            assertThatThrownBy(() -> connect(url, "wrong").execute("select 1")).hasStackTraceContaining("password authentication failed");
+            assertThat(connect(url.replace("My-Shop", "other"), "test")
+                            .queryForObject("select amount from stock", Integer.class))
+                    .isEqualTo(3);
+            assertThatThrownBy(() -> connect(url, "wrong").execute("select 1"))
+                    .hasStackTraceContaining("password authentication failed");
         }
     }
 
@@ -53,18 +74,28 @@ class PostgresContainerTest {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            assertThat(connect("jdbc:tc:postgresql:9.6:///shop?TC_INITSCRIPT=shipments.sql", "test").queryForList("select item from shipments", String.class)).containsExactly("sample");
+            assertThat(connect("jdbc:tc:postgresql:9.6:///shop?TC_INITSCRIPT=shipments.sql", "test")
+                            .queryForList("select item from shipments", String.class))
+                    .containsExactly("sample");
         } finally {
             System.setOut(console);
         }
-        assertThat(output.toString(StandardCharsets.UTF_8)).containsPattern("postgres:9.6 is served as a real PostgreSQL \\d+, and not 9");
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .containsPattern("postgres:9.6 is served as a real PostgreSQL \\d+, and not 9");
     }
 
     @ParameterizedTest
-    @CsvSource({"postgres, 1.sh, the files [/docker-entrypoint-initdb.d/1.sh]", "postgres, 1.sql, syntax error", "postgres -c ssl=on, 1.sql, that need no files", "postgres -c work_men=1, 1.sql, unrecognized configuration parameter"})
+    @CsvSource({
+        "postgres, 1.sh, the files [/docker-entrypoint-initdb.d/1.sh]",
+        "postgres, 1.sql, syntax error",
+        "postgres -c ssl=on, 1.sql, that need no files",
+        "postgres -c work_men=1, 1.sql, unrecognized configuration parameter"
+    })
     void wrongRecipeIsRefused(String command, String script, String reason) {
         try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:16")) {
-            container.withCommand(command).withCopyToContainer(Transferable.of("echo"), "/docker-entrypoint-initdb.d/" + script);
+            container
+                    .withCommand(command)
+                    .withCopyToContainer(Transferable.of("echo"), "/docker-entrypoint-initdb.d/" + script);
             assertThatThrownBy(container::start).hasStackTraceContaining(reason);
         }
     }

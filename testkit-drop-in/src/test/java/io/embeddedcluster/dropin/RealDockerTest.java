@@ -1,20 +1,17 @@
 package io.embeddedcluster.dropin;
 
-import io.embeddedcluster.sql.internal.server.PostgresServer;
-import io.embeddedcluster.internal.explore.RunData;
-import io.embeddedcluster.sql.Sql;
-import org.springframework.jdbc.core.JdbcTemplate;
-import io.embeddedcluster.internal.host.live.HostPort;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
-import com.github.dockerjava.api.model.Bind;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.dockerjava.api.model.Bind;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.dropin.internal.junit.DropInListener;
+import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.host.live.HostPort;
+import io.embeddedcluster.sql.Sql;
+import io.embeddedcluster.sql.internal.server.PostgresServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,8 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.TestExecutionListener;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
+import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
 import org.testcontainers.images.builder.Transferable;
 
 /** A container goes to Docker if the testkit does not serve it. A small server stands in for Docker, and notes its requests. */
@@ -46,7 +46,7 @@ class RealDockerTest {
 
     private volatile String databasePort = "1";
 
-@TempDir
+    @TempDir
     private Path home;
 
     /** Starts four containers. Only the first can be served. */
@@ -70,22 +70,30 @@ class RealDockerTest {
     }
 
     /** Creates a table in one run, first without a volume, and then with a volume. */
-static final class DatabaseProgram {
-private DatabaseProgram() {}
+    static final class DatabaseProgram {
+        private DatabaseProgram() {}
 
-public static void main(String[] arguments) {
-TestExecutionListener unusedAsInABuild = new DropInListener();
-for (List<Bind> volumes : List.of(List.<Bind>of(), List.of(Bind.parse("data:/var/lib/postgresql/data")))) {
-try (GenericContainer<?> container = new GenericContainer<>("postgres:16")) {
-container.setBinds(volumes);
-container.withExposedPorts(5432).waitingFor(new WaitAllStrategy()).start();
-String url = "jdbc:postgresql://127.0.0.1:" + container.getMappedPort(5432) + "/postgres";
-JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
-int unusedCount = RunData.undoAfter(() -> sql.update("create table orders (item text)"));
-System.out.println("volumes=" + volumes.size() + " linked=" + Sql.linkOf(DropIn.world()).jdbcUrl().equals(url) + " table=" + sql.queryForObject("select to_regclass('orders')", String.class));
-}}}}
+        public static void main(String[] arguments) {
+            TestExecutionListener unusedAsInABuild = new DropInListener();
+            for (List<Bind> volumes : List.of(List.<Bind>of(), List.of(Bind.parse("data:/var/lib/postgresql/data")))) {
+                try (GenericContainer<?> container = new GenericContainer<>("postgres:16")) {
+                    container.setBinds(volumes);
+                    container
+                            .withExposedPorts(5432)
+                            .waitingFor(new WaitAllStrategy())
+                            .start();
+                    String url = "jdbc:postgresql://127.0.0.1:" + container.getMappedPort(5432) + "/postgres";
+                    JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
+                    int unusedCount = RunData.undoAfter(() -> sql.update("create table orders (item text)"));
+                    System.out.println("volumes=" + volumes.size() + " linked="
+                            + Sql.linkOf(DropIn.world()).jdbcUrl().equals(url) + " table="
+                            + sql.queryForObject("select to_regclass('orders')", String.class));
+                }
+            }
+        }
+    }
 
-private void answer(HttpExchange exchange) throws IOException {
+    private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String line = exchange.getRequestMethod() + " "
                     + exchange.getRequestURI().getPath().replaceFirst("^/v[\\d.]+", "");
@@ -164,10 +172,16 @@ private void answer(HttpExchange exchange) throws IOException {
         assertThat(created).containsExactly("redis:7.0", "mongo:8", "redis:7.1", "redis:7.2");
     }
 
-@Test
-void databaseInDockerGetsALinkAndOnlyItsOwnDataIsRestored() throws Exception {
-try (PostgresServer server = PostgresServer.start(new PostgresServer.Setup("postgres", "", List.of()), List.of())) {
-databasePort = Integer.toString(HostPort.portOf(server.address()));
-assertThat(run(DatabaseProgram.class)).contains("postgres:16 runs in Docker, behind a link.", "volumes=0 linked=true table=null", "volumes=1 linked=true table=orders");
-}}
+    @Test
+    void databaseInDockerGetsALinkAndOnlyItsOwnDataIsRestored() throws Exception {
+        try (PostgresServer server =
+                PostgresServer.start(new PostgresServer.Setup("postgres", "", List.of()), List.of())) {
+            databasePort = Integer.toString(HostPort.portOf(server.address()));
+            assertThat(run(DatabaseProgram.class))
+                    .contains(
+                            "postgres:16 runs in Docker, behind a link.",
+                            "volumes=0 linked=true table=null",
+                            "volumes=1 linked=true table=orders");
+        }
+    }
 }

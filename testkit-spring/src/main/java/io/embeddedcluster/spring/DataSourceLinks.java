@@ -1,26 +1,27 @@
 package io.embeddedcluster.spring;
 
-import java.util.HashMap;
-import java.util.stream.Stream;
-import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
-import io.embeddedcluster.internal.world.JoinedWorld;
-import io.embeddedcluster.sql.internal.setup.Databases;
-import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
-import org.slf4j.LoggerFactory;
-import io.embeddedcluster.sql.internal.memory.MemoryServer;
-import io.embeddedcluster.internal.fault.RunningClusters;
-import org.springframework.context.ConfigurableApplicationContext;
-import java.util.Map;
-import java.util.function.LongFunction;
-import io.embeddedcluster.sql.internal.engine.SqlEngine;
 import io.embeddedcluster.internal.explore.RunData;
-import javax.sql.DataSource;
-import java.util.Optional;
-import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
+import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.Database;
+import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
+import io.embeddedcluster.sql.internal.engine.SqlEngine;
+import io.embeddedcluster.sql.internal.memory.MemoryServer;
+import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
+import io.embeddedcluster.sql.internal.setup.Databases;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.context.ConfigurableApplicationContext;
+
 /** Puts a link between each {@code DataSource} of a context and its database, if the test has a cluster. Threading: the thread that starts the context. */
 final class DataSourceLinks implements BeanPostProcessor {
     private final ConfigurableApplicationContext context;
@@ -30,23 +31,32 @@ final class DataSourceLinks implements BeanPostProcessor {
 
     private boolean usesContainer;
 
-    DataSourceLinks(ConfigurableApplicationContext context) { this.context = context; }
+    DataSourceLinks(ConfigurableApplicationContext context) {
+        this.context = context;
+    }
 
     /** Any bean can start a container, and any later bean can fill its database. */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String beanName) {
         RunData.saveNewStores();
-        if (usesContainer) { world().ifPresent(DataSourceLinks::joinContainers); }
+        if (usesContainer) {
+            world().ifPresent(DataSourceLinks::joinContainers);
+        }
         return bean;
     }
 
-    private static void joinContainers(JoinedWorld world) { ContainerDatabase.all().forEach(database -> world.join(database.member())); }
+    private static void joinContainers(JoinedWorld world) {
+        ContainerDatabase.all().forEach(database -> world.join(database.member()));
+    }
 
-    private Optional<JoinedWorld> world() { return Optional.of(context).filter(ClusterBeans::hasWorld).map(ClusterBeans::world); }
+    private Optional<JoinedWorld> world() {
+        return Optional.of(context).filter(ClusterBeans::hasWorld).map(ClusterBeans::world);
+    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
-        if (!(bean instanceof DataSource source) || (world().isEmpty() && RunningClusters.all().stream().allMatch(RunningClusters.Member::isLink))) {
+        if (!(bean instanceof DataSource source)
+                || (world().isEmpty() && RunningClusters.all().stream().allMatch(RunningClusters.Member::isLink))) {
             return bean;
         }
         DataSourceSettings settings = DataSourceSettings.of(source);
@@ -54,23 +64,41 @@ final class DataSourceLinks implements BeanPostProcessor {
         boolean isInMemory = MemoryServer.accepts(url);
         if (url.isEmpty() || hasLink(url)) {
             return bean;
-        } else if (url.startsWith("jdbc:tc:") || (!isInMemory && !ContainerDatabase.all().isEmpty())) {
+        } else if (url.startsWith("jdbc:tc:")
+                || (!isInMemory && !ContainerDatabase.all().isEmpty())) {
             usesContainer = true;
             world().ifPresent(DataSourceLinks::joinContainers);
             return bean;
-        } else if (isInMemory ? !settings.canChangeDriver() : server(url).filter(DatabaseUrl::isLocal).isEmpty()) {
-            LoggerFactory.getLogger(DataSourceLinks.class).warn("The bean {} gets no link to its database (expected: a pool for H2 in memory, or PostgreSQL, MySQL or MariaDB on this machine)", beanName);
+        } else if (isInMemory
+                ? !settings.canChangeDriver()
+                : server(url).filter(DatabaseUrl::isLocal).isEmpty()) {
+            LoggerFactory.getLogger(DataSourceLinks.class)
+                    .warn(
+                            "The bean {} gets no link to its database (expected: a pool for H2 in memory, or PostgreSQL, MySQL or MariaDB on this machine)",
+                            beanName);
             return bean;
         }
-        return settings.leadTo(linked.computeIfAbsent(url, first -> link(settings)), isInMemory, copy -> closeWithContext(beanName + ".copy", copy));
+        return settings.leadTo(
+                linked.computeIfAbsent(url, first -> link(settings)),
+                isInMemory,
+                copy -> closeWithContext(beanName + ".copy", copy));
     }
 
-    private static Optional<DatabaseUrl> server(String url) { return Optional.of(url).filter(DatabaseUrl::isOfOneServer).map(DatabaseUrl::new); }
+    private static Optional<DatabaseUrl> server(String url) {
+        return Optional.of(url).filter(DatabaseUrl::isOfOneServer).map(DatabaseUrl::new);
+    }
 
     private boolean hasLink(String url) {
-        return Stream.concat(world().stream().flatMap(world -> world.links().stream()), RunningClusters.all().stream().filter(member -> !member.engine().isAutomatic()).map(RunningClusters.Member::cluster))
-                .flatMap(link -> link.nodes().stream())
-                .anyMatch(node -> server(url).filter(known -> known.leadsTo(node.address())).isPresent()) || linked.containsValue(url);
+        return Stream.concat(
+                                world().stream().flatMap(world -> world.links().stream()),
+                                RunningClusters.all().stream()
+                                        .filter(member -> !member.engine().isAutomatic())
+                                        .map(RunningClusters.Member::cluster))
+                        .flatMap(link -> link.nodes().stream())
+                        .anyMatch(node -> server(url)
+                                .filter(known -> known.leadsTo(node.address()))
+                                .isPresent())
+                || linked.containsValue(url);
     }
 
     private String link(DataSourceSettings settings) {
@@ -78,7 +106,8 @@ final class DataSourceLinks implements BeanPostProcessor {
         Database database = Databases.at(settings.url(), settings.user(), settings.password());
         LongFunction<EngineHandle> start = seed -> new SqlEngine(name, database, true, seed).newHandle();
         EngineHandle link = world().map(world -> world.addLink(name, start)).orElseGet(() -> {
-            EngineHandle alone = start.apply(UndeclaredRun.current().map(UndeclaredRun::seed).orElse(0L));
+            EngineHandle alone =
+                    start.apply(UndeclaredRun.current().map(UndeclaredRun::seed).orElse(0L));
             RunningClusters.add(new RunningClusters.Member(alone, true));
             closeWithContext(name, alone);
             return alone;
@@ -88,6 +117,7 @@ final class DataSourceLinks implements BeanPostProcessor {
 
     /** Spring destroys its oldest bean last, so the resource outlasts the bean that is being made, and its users. */
     private void closeWithContext(String name, AutoCloseable resource) {
-        ((DefaultSingletonBeanRegistry) context.getBeanFactory()).registerDisposableBean(ClusterBeans.NAME_PREFIX + name, resource::close);
+        ((DefaultSingletonBeanRegistry) context.getBeanFactory())
+                .registerDisposableBean(ClusterBeans.NAME_PREFIX + name, resource::close);
     }
 }

@@ -1,15 +1,16 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.sql.internal.memory.LinkedDriver;
-import java.util.function.Consumer;
-import org.springframework.beans.BeanUtils;
-import java.util.Objects;
-import org.springframework.beans.BeanWrapperImpl;
-import org.springframework.beans.BeanWrapper;
 import java.util.List;
-import javax.sql.DataSource;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.test.util.ReflectionTestUtils;
+
 /** The properties of a pool or of another {@code DataSource}, which all have similar names. This class links to none of them. */
 record DataSourceSettings(DataSource bean, BeanWrapper properties) {
     private static final List<String> URL = List.of("jdbcUrl", "url");
@@ -18,23 +19,41 @@ record DataSourceSettings(DataSource bean, BeanWrapper properties) {
     /** Spring's {@code EmbeddedDatabase} hides its properties. */
     static DataSourceSettings of(DataSource bean) {
         boolean isEmbedded = bean.getClass().getName().endsWith(".EmbeddedDatabaseFactory$EmbeddedDataSourceProxy");
-        return new DataSourceSettings(bean, new BeanWrapperImpl(isEmbedded ? Objects.requireNonNull(ReflectionTestUtils.getField(bean, "dataSource")) : bean));
+        return new DataSourceSettings(
+                bean,
+                new BeanWrapperImpl(
+                        isEmbedded ? Objects.requireNonNull(ReflectionTestUtils.getField(bean, "dataSource")) : bean));
     }
 
     /** {@return the URL; empty for a bean that only passes its calls on} */
-    String url() { return writable(URL).isPresent() ? read(URL) : ""; }
-
-    String user() { return read(List.of("username", "user")); }
-
-    String password() { return read(List.of("poolProperties.password", "password")); }
-
-    boolean canChangeDriver() { return writable(DRIVER).isPresent(); }
-
-    private String read(List<String> names) {
-        return names.stream().filter(properties::isReadableProperty).findFirst().map(properties::getPropertyValue).map(Object::toString).orElse("");
+    String url() {
+        return writable(URL).isPresent() ? read(URL) : "";
     }
 
-    private Optional<String> writable(List<String> names) { return names.stream().filter(properties::isWritableProperty).findFirst(); }
+    String user() {
+        return read(List.of("username", "user"));
+    }
+
+    String password() {
+        return read(List.of("poolProperties.password", "password"));
+    }
+
+    boolean canChangeDriver() {
+        return writable(DRIVER).isPresent();
+    }
+
+    private String read(List<String> names) {
+        return names.stream()
+                .filter(properties::isReadableProperty)
+                .findFirst()
+                .map(properties::getPropertyValue)
+                .map(Object::toString)
+                .orElse("");
+    }
+
+    private Optional<String> writable(List<String> names) {
+        return names.stream().filter(properties::isWritableProperty).findFirst();
+    }
 
     /**
      * Returns the bean with another URL. A pool of HikariCP that runs already refuses each change, so a copy replaces it.
@@ -50,7 +69,9 @@ record DataSourceSettings(DataSource bean, BeanWrapper properties) {
             return of(copy).leadTo(url, isInMemory, whenCopied);
         }
         properties.setPropertyValue(writable(URL).orElseThrow(), url);
-        if (isInMemory) { properties.setPropertyValue(writable(DRIVER).orElseThrow(), LinkedDriver.class.getName()); }
+        if (isInMemory) {
+            properties.setPropertyValue(writable(DRIVER).orElseThrow(), LinkedDriver.class.getName());
+        }
         return bean;
     }
 }

@@ -1,31 +1,33 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.junit5.EmbeddedCluster;
-import java.util.UUID;
-import org.junit.jupiter.api.parallel.Execution;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.annotation.DirtiesContext;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import com.zaxxer.hikari.HikariDataSource;
-import javax.sql.DataSource;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.springframework.context.ApplicationContext;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.world.World;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.springframework.context.annotation.Bean;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.dao.DataAccessResourceFailureException;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+
 /** Each kind of {@code DataSource} gets its link without a line in the test. */
 @Timeout(120)
 @Tag("versions")
@@ -44,23 +46,39 @@ class DataSourcesTest {
         }
 
         @Bean
-        HikariDataSource lazyPool() { return inMemory(new HikariDataSource()); }
+        HikariDataSource lazyPool() {
+            return inMemory(new HikariDataSource());
+        }
 
         @Bean
-        HikariDataSource runningPool() { return new HikariDataSource(inMemory(new HikariConfig())); }
+        HikariDataSource runningPool() {
+            return new HikariDataSource(inMemory(new HikariConfig()));
+        }
 
         @Bean
-        DataSource embedded() { return new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2).generateUniqueName(true).build(); }
+        DataSource embedded() {
+            return new EmbeddedDatabaseBuilder()
+                    .setType(EmbeddedDatabaseType.H2)
+                    .generateUniqueName(true)
+                    .build();
+        }
 
         /** No test connects to the other databases. */
         @Bean
-        DriverManagerDataSource local() { return new DriverManagerDataSource("jdbc:postgresql://127.0.0.1:1/shop"); }
+        DriverManagerDataSource local() {
+            return new DriverManagerDataSource("jdbc:postgresql://127.0.0.1:1/shop");
+        }
 
         @Bean
-        DriverManagerDataSource remote() { return new DriverManagerDataSource("jdbc:postgresql://db.invalid/shop"); }
+        DriverManagerDataSource remote() {
+            return new DriverManagerDataSource("jdbc:postgresql://db.invalid/shop");
+        }
 
         @Bean
-        DriverManagerDataSource linkedByTest(World world) { return new DriverManagerDataSource(Sql.link(world, "db", "jdbc:mysql://127.0.0.1:1/shop", "", "").jdbcUrl()); }
+        DriverManagerDataSource linkedByTest(World world) {
+            return new DriverManagerDataSource(Sql.link(world, "db", "jdbc:mysql://127.0.0.1:1/shop", "", "")
+                    .jdbcUrl());
+        }
     }
 
     @ParameterizedTest
@@ -70,14 +88,20 @@ class DataSourcesTest {
         sql.execute("create table orders (item varchar(9))");
         Sql.linkOf(world, link).faults().commit().once().serveAndReset();
 
-        assertThatThrownBy(() -> sql.update("insert into orders values ('coat')")).isInstanceOf(DataAccessResourceFailureException.class);
+        assertThatThrownBy(() -> sql.update("insert into orders values ('coat')"))
+                .isInstanceOf(DataAccessResourceFailureException.class);
         sql.update("insert into orders values ('hat')");
-        assertThat(Sql.linkOf(world, link).rows("select item from orders").values()).containsExactly("coat", "hat");
+        assertThat(Sql.linkOf(world, link).rows("select item from orders").values())
+                .containsExactly("coat", "hat");
     }
 
     @Test
     void onlyALocalServerWithoutALinkGetsALink(World world, ApplicationContext context) {
-        assertThat(context.getBeansOfType(DriverManagerDataSource.class).values()).map(DriverManagerDataSource::getUrl)
-                .containsExactly(Sql.linkOf(world, "datasource-4").jdbcUrl(), "jdbc:postgresql://db.invalid/shop", Sql.linkOf(world, "db").jdbcUrl());
+        assertThat(context.getBeansOfType(DriverManagerDataSource.class).values())
+                .map(DriverManagerDataSource::getUrl)
+                .containsExactly(
+                        Sql.linkOf(world, "datasource-4").jdbcUrl(),
+                        "jdbc:postgresql://db.invalid/shop",
+                        Sql.linkOf(world, "db").jdbcUrl());
     }
 }

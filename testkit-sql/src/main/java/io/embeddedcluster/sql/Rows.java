@@ -1,9 +1,8 @@
 package io.embeddedcluster.sql;
 
-import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.world.JoinedWorld;
-import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
+import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.text.SqlScanner;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
@@ -22,7 +21,6 @@ public final class Rows {
 
     private static final int QUERY_SECONDS = 30;
 
-    
     private final JoinedWorld world;
     private final Login login;
     private final String query;

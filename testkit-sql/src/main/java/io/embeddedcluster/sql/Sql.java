@@ -1,18 +1,19 @@
 package io.embeddedcluster.sql;
 
-import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.sql.internal.engine.SqlEngine;
-import io.embeddedcluster.internal.world.JoinedWorld;
-import io.embeddedcluster.world.World;
-import java.util.TreeMap;
-import java.util.Map;
-import io.embeddedcluster.world.RunningCluster;
-import java.util.List;
-import io.embeddedcluster.sql.internal.setup.Databases;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.Database;
-import java.util.function.Supplier;
+import io.embeddedcluster.sql.internal.engine.SqlEngine;
+import io.embeddedcluster.sql.internal.setup.Databases;
+import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.World;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+
 /** Makes links to PostgreSQL, MySQL, MariaDB, and H2 in memory. Threading: any thread but an event loop. */
 public final class Sql {
     private Sql() {}
@@ -42,7 +43,8 @@ public final class Sql {
 
     private static SqlLink add(World world, String name, Supplier<Database> database) {
         JoinedWorld joined = JoinedWorld.of(world);
-        return new SqlLink(joined, joined.addLink(name, seed -> new SqlEngine(name, database.get(), false, seed).newHandle()));
+        return new SqlLink(
+                joined, joined.addLink(name, seed -> new SqlEngine(name, database.get(), false, seed).newHandle()));
     }
 
     /**
@@ -50,22 +52,31 @@ public final class Sql {
      *
      * @throws IllegalArgumentException if the world has no such link, or several
      */
-    public static SqlLink linkOf(World world) { return find(world, any -> true, "one link, or a name as the second argument"); }
+    public static SqlLink linkOf(World world) {
+        return find(world, any -> true, "one link, or a name as the second argument");
+    }
 
     /**
      * Returns one of several links to databases.
      *
      * @throws IllegalArgumentException if the world has no such link
      */
-    public static SqlLink linkOf(World world, String name) { return find(world, name::equals, name); }
+    public static SqlLink linkOf(World world, String name) {
+        return find(world, name::equals, name);
+    }
 
     private static SqlLink find(World world, Predicate<String> isWanted, String expected) {
         JoinedWorld joined = JoinedWorld.of(world);
         Map<String, RunningCluster> all = new TreeMap<>();
-        joined.members().stream().filter(member -> member.engine() instanceof SqlEngine).map(ClusterParts::cluster).forEach(link -> all.put(link.nodes().get(0).name(), link));
-        List<RunningCluster> wanted = all.keySet().stream().filter(isWanted).map(all::get).toList();
+        joined.members().stream()
+                .filter(member -> member.engine() instanceof SqlEngine)
+                .map(ClusterParts::cluster)
+                .forEach(link -> all.put(link.nodes().get(0).name(), link));
+        List<RunningCluster> wanted =
+                all.keySet().stream().filter(isWanted).map(all::get).toList();
         if (wanted.size() != 1) {
-            throw new IllegalArgumentException("the links to databases: " + all.keySet() + " (expected: " + expected + ")");
+            throw new IllegalArgumentException(
+                    "the links to databases: " + all.keySet() + " (expected: " + expected + ")");
         }
         return new SqlLink(joined, (EngineHandle) wanted.get(0));
     }

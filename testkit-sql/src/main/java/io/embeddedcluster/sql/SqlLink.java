@@ -1,11 +1,10 @@
 package io.embeddedcluster.sql;
 
-import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.SqlEngine;
-import java.util.function.Function;
 
 /** A link in front of a database, which knows statements and transactions. Threading: any thread but an event loop. */
 public final class SqlLink {
@@ -15,7 +14,8 @@ public final class SqlLink {
     private final SqlFaults faults;
     private final JoinedWorld world;
 
-    SqlLink(JoinedWorld world, EngineHandle handle) { this.world = world;
+    SqlLink(JoinedWorld world, EngineHandle handle) {
+        this.world = world;
         node = handle.nodes().get(0);
         engine = (SqlEngine) ClusterParts.of(handle).engine();
         faults = new SqlFaults(handle, engine);

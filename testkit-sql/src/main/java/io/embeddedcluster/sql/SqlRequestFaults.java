@@ -1,12 +1,12 @@
 package io.embeddedcluster.sql;
 
-import io.embeddedcluster.sql.internal.wire.Dialect;
-import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.sql.internal.link.SqlMoment;
+import io.embeddedcluster.sql.internal.wire.CallProtocol;
+import io.embeddedcluster.sql.internal.wire.Dialect;
 import io.embeddedcluster.sql.internal.wire.SqlError;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -81,8 +81,10 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
     }
 
     private Fault fail(SqlError error) {
-        if (dialect == Dialect.H2) { throw CallProtocol.refusal(); }
-return about("if", "possible", SqlMoment.canFailWith(error)).answerWithError(error.name());
+        if (dialect == Dialect.H2) {
+            throw CallProtocol.refusal();
+        }
+        return about("if", "possible", SqlMoment.canFailWith(error)).answerWithError(error.name());
     }
 
     /** Throws an {@link UnsupportedOperationException}, because nothing in production repeats a statement within its session. */

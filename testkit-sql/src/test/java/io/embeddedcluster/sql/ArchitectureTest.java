@@ -16,6 +16,7 @@ class ArchitectureTest extends ModuleRules {
 
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
-        return JavaClass.Predicates.type(DatabaseUrl.class).or(resideInAnyPackage("..internal.memory", "..internal.server", "..internal.setup"));
+        return JavaClass.Predicates.type(DatabaseUrl.class)
+                .or(resideInAnyPackage("..internal.memory", "..internal.server", "..internal.setup"));
     }
 }

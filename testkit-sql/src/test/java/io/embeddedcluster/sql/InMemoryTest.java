@@ -1,30 +1,32 @@
 package io.embeddedcluster.sql;
 
-import io.embeddedcluster.junit5.EmbeddedCluster;
-import java.util.UUID;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.sql.Statement;
-import java.sql.Connection;
-import java.sql.SQLException;
-import io.embeddedcluster.world.Application;
-import io.embeddedcluster.sql.internal.engine.Database;
-import org.junit.jupiter.api.Timeout;
-import java.sql.PreparedStatement;
-import java.util.List;
-import io.embeddedcluster.sql.internal.setup.Databases;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.function.Supplier;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.embeddedcluster.world.World;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.sql.DriverManager;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.BeforeEach;
+
 import io.embeddedcluster.internal.explore.RunData;
-import org.junit.jupiter.api.AfterEach;
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.sql.internal.engine.Database;
+import io.embeddedcluster.sql.internal.setup.Databases;
+import io.embeddedcluster.world.Application;
+import io.embeddedcluster.world.World;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** H2 has the moments and the lost commits of the other databases. */
 @Timeout(60)
 @Tag("portable")
@@ -46,9 +48,13 @@ class InMemoryTest {
     }
 
     @AfterEach
-    void close() throws SQLException { connection.close(); }
+    void close() throws SQLException {
+        connection.close();
+    }
 
-    private List<String> orders() { return db.rows("select item from orders").values(); }
+    private List<String> orders() {
+        return db.rows("select item from orders").values();
+    }
 
     @Test
     void statementsAndCommitsAreMoments(World world) throws SQLException {
@@ -66,9 +72,15 @@ class InMemoryTest {
         statement.getConnection().commit();
         statement.execute("select * from orders");
 
-        assertThat(world.history().operations()).filteredOn(each -> each.node().equals("db"))
+        assertThat(world.history().operations())
+                .filteredOn(each -> each.node().equals("db"))
                 .map(each -> each.function() + " " + each.subject() + " " + each.detail())
-                .endsWith("select from orders rows=0", "insert into orders rows=2", "insert into orders error=23505", "commit after INSERT into orders result=committed", "select from orders rows=some");
+                .endsWith(
+                        "select from orders rows=0",
+                        "insert into orders rows=2",
+                        "insert into orders error=23505",
+                        "commit after INSERT into orders result=committed",
+                        "select from orders rows=some");
     }
 
     @ParameterizedTest

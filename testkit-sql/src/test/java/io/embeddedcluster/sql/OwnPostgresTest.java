@@ -1,20 +1,22 @@
 package io.embeddedcluster.sql;
 
-import java.nio.file.Files;
-import io.embeddedcluster.junit5.EmbeddedCluster;
-import java.sql.ResultSet;
-import org.junit.jupiter.api.Test;
-import java.sql.SQLException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
-import java.util.List;
-import io.embeddedcluster.sql.internal.setup.Databases;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.embeddedcluster.world.World;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
+
 import io.embeddedcluster.internal.engine.process.ChildProcesses;
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.sql.internal.setup.Databases;
+import io.embeddedcluster.world.World;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 /** The testkit starts PostgreSQL from the PATH. */
 @Timeout(180)
 @Tag("sql-servers")
@@ -22,18 +24,21 @@ import io.embeddedcluster.internal.engine.process.ChildProcesses;
 class OwnPostgresTest {
     @Test
     void eachLinkHasItsOwnDatabase(World world) {
-        String script = "\uFEFFcreate table orders (item text); -- it's empty\r\ndo $$ begin insert into orders values ('größe;'); end $$;\r\nvacuum";
+        String script =
+                "\uFEFFcreate table orders (item text); -- it's empty\r\ndo $$ begin insert into orders values ('größe;'); end $$;\r\nvacuum";
         SqlLink first = Sql.postgres(world, "first", script, "insert into orders values ('hat')");
         Sql.postgres(world, "second", script);
 
         assertThat(first.rows("select item from orders").values()).containsExactly("größe;", "hat");
-        assertThat(Sql.linkOf(world, "second").rows("select item from orders").values()).containsExactly("größe;");
+        assertThat(Sql.linkOf(world, "second").rows("select item from orders").values())
+                .containsExactly("größe;");
         assertThatThrownBy(() -> Sql.linkOf(world)).hasMessageContaining("[first, second] (expected: one link");
     }
 
     @Test
     void wrongScriptIsRefused(World world) {
-        assertThatThrownBy(() -> Sql.postgres(world, "db", "create tabel orders")).hasMessageContaining("syntax error at or near \"tabel\"");
+        assertThatThrownBy(() -> Sql.postgres(world, "db", "create tabel orders"))
+                .hasMessageContaining("syntax error at or near \"tabel\"");
     }
 
     /** Prints the folder and the process of a server, and ends without its hooks. */
@@ -41,7 +46,11 @@ class OwnPostgresTest {
         private Program() {}
 
         public static void main(String[] arguments) throws SQLException {
-            ResultSet row = Databases.newPostgres(List.of()).login().open().createStatement().executeQuery("select pg_read_file('postmaster.pid')");
+            ResultSet row = Databases.newPostgres(List.of())
+                    .login()
+                    .open()
+                    .createStatement()
+                    .executeQuery("select pg_read_file('postmaster.pid')");
             row.next();
             System.out.println(row.getString(1));
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
@@ -51,11 +60,20 @@ class OwnPostgresTest {
 
     @Test
     void serverAndItsFilesEndWithAKilledJvm(World world) throws IOException {
-        ProcessBuilder program = new ProcessBuilder(ChildProcesses.java(), "-XX:TieredStopAtLevel=1", Program.class.getName());
+        ProcessBuilder program =
+                new ProcessBuilder(ChildProcesses.java(), "-XX:TieredStopAtLevel=1", Program.class.getName());
         program.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         List<String> lines = program.start().inputReader().lines().toList();
 
-        world.await().until("the files are gone", () -> !Files.exists(Path.of(lines.get(1)).getParent()));
-        world.await().until("the server has ended", () -> ProcessHandle.of(Long.parseLong(lines.get(0))).flatMap(server -> server.info().command()).isEmpty());
+        world.await()
+                .until(
+                        "the files are gone",
+                        () -> !Files.exists(Path.of(lines.get(1)).getParent()));
+        world.await()
+                .until(
+                        "the server has ended",
+                        () -> ProcessHandle.of(Long.parseLong(lines.get(0)))
+                                .flatMap(server -> server.info().command())
+                                .isEmpty());
     }
 }

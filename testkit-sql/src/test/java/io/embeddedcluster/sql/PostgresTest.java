@@ -130,4 +130,17 @@ class PostgresTest extends LinkContract {
         assertThat(reader.run("IDENTIFY_SYSTEM")).hasSize(1);
         assertThat(world.check().summary()).contains("db: connections with replication pass as bytes");
     }
+
+    @Test
+    void failoverIsLikeAStandby() {
+        String[] work = {
+            ORDER, "begin", "select item from orders", "select item from orders for update", ORDER, "COMMIT"
+        };
+        Client old = linked();
+        db.faults().failOver();
+
+        assertThat(withOrders(old.outcomes(work)))
+                .isEqualTo(connect(Server.newStandby()).outcomes(work))
+                .startsWith("PSQLException 25006 0");
+    }
 }

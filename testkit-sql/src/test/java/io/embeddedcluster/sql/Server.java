@@ -36,25 +36,30 @@ enum Server {
                         : name + "?allowLoadLocalInfile=true&allowMultiQueries=true");
     }
 
+    /** {@return the URL of a new standby of PostgreSQL, which has an empty table of orders} */
+    static String newStandby() {
+        return POSTGRESQL.url(POSTGRESQL.start("STANDBY"), "postgres");
+    }
+
     private String url(String address, String database) {
         return "jdbc:" + name().toLowerCase(Locale.ROOT) + "://" + address + "/" + database;
     }
 
     private String address() {
         synchronized (ADDRESSES) {
-            return ADDRESSES.computeIfAbsent(this, Server::start);
+            return ADDRESSES.computeIfAbsent(this, server -> start(name()));
         }
     }
 
     /** The script ends its server when its input ends. */
-    private String start() {
-        try (PortReservation port = PortReservation.forProcess(name(), 0)) {
+    private String start(String kind) {
+        try (PortReservation port = PortReservation.forProcess(kind, 0)) {
             String address = "127.0.0.1:" + port.address().getPort();
-            Path log = Path.of("target", name() + ".log");
+            Path log = Path.of("target", kind + ".log");
             Process script = new ProcessBuilder(
                             "bash",
                             "src/test/native/server",
-                            name(),
+                            kind,
                             String.valueOf(port.address().getPort()),
                             USER,
                             PASSWORD)

@@ -1,20 +1,22 @@
 package io.embeddedcluster.sql;
 
-import org.junit.jupiter.api.parallel.Isolated;
-import io.embeddedcluster.sql.internal.setup.Snapshots;
-import java.sql.ResultSet;
-import org.junit.jupiter.api.Test;
-import java.sql.Statement;
-import io.embeddedcluster.sql.internal.engine.Login;
-import java.sql.SQLException;
-import java.util.Arrays;
-import org.junit.jupiter.api.Timeout;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Tag;
+
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
+import io.embeddedcluster.sql.internal.engine.Login;
+import io.embeddedcluster.sql.internal.setup.Snapshots;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+
 /** A restore concerns a whole server, so no other test may run. */
 @Timeout(180)
 @Tag("sql-servers")
@@ -24,26 +26,44 @@ class SnapshotsTest {
 
     @Test
     void postgresGetsItsRowsCountersAndObjectsBack() {
-        restore(Server.POSTGRESQL, "",
-                List.of("create table orders (id int generated always as identity primary key, item text, data json, bytes bytea, weight real, twice real generated always as (weight * 2) stored)",
+        restore(
+                Server.POSTGRESQL,
+                "",
+                List.of(
+                        "create table orders (id int generated always as identity primary key, item text, data json, bytes bytea, weight real, twice real generated always as (weight * 2) stored)",
                         "create function audit() returns trigger language plpgsql as 'begin insert into audit values (1); return new; end'",
                         "create trigger audit after insert on orders for each row execute function audit()"),
-                List.of("create extension citext", "create type mood as enum ('calm')", "create type pair as (one int)", "create schema later", "create sequence later",
-                        "alter table orders add mood mood", "create index by_item on orders (item)", "alter table orders add constraint light check (weight < 9)",
-                        "create table parts (id int primary key) partition by hash (id)", "create table part partition of parts for values with (modulus 1, remainder 0)",
+                List.of(
+                        "create extension citext",
+                        "create type mood as enum ('calm')",
+                        "create type pair as (one int)",
+                        "create schema later",
+                        "create sequence later",
+                        "alter table orders add mood mood",
+                        "create index by_item on orders (item)",
+                        "alter table orders add constraint light check (weight < 9)",
+                        "create table parts (id int primary key) partition by hash (id)",
+                        "create table part partition of parts for values with (modulus 1, remainder 0)",
                         "create function later(mood) returns int language sql as 'select 1'"));
     }
 
     @Test
-    void mariaDbGetsItsRowsCountersAndObjectsBack() { restoreMySql(Server.MARIADB); }
+    void mariaDbGetsItsRowsCountersAndObjectsBack() {
+        restoreMySql(Server.MARIADB);
+    }
 
     @Test
     @Tag("comparison")
-    void mySqlGetsItsRowsCountersAndObjectsBack() { restoreMySql(Server.MYSQL); }
+    void mySqlGetsItsRowsCountersAndObjectsBack() {
+        restoreMySql(Server.MYSQL);
+    }
 
     private static void restoreMySql(Server server) {
-        restore(server, "&allowPublicKeyRetrieval=true",
-                List.of("create table orders (id int auto_increment primary key, item text character set latin1, data json, bytes blob, weight float, twice double as (weight * 2), flag bit default 1, placed timestamp(6) default now(6))",
+        restore(
+                server,
+                "&allowPublicKeyRetrieval=true",
+                List.of(
+                        "create table orders (id int auto_increment primary key, item text character set latin1, data json, bytes blob, weight float, twice double as (weight * 2), flag bit default 1, placed timestamp(6) default now(6))",
                         "create trigger audit after insert on orders for each row insert into audit values (1)"),
                 List.of("create procedure later() select 1"));
     }
@@ -51,11 +71,15 @@ class SnapshotsTest {
     private static void restore(Server server, String options, List<String> schema, List<String> ofRun) {
         String url = server.newDatabase() + options;
         Login admin = new Login(new DatabaseUrl(url), Server.USER, Server.PASSWORD);
-        try (Client client = new Client(url); Snapshots snapshots = new Snapshots(admin)) {
+        try (Client client = new Client(url);
+                Snapshots snapshots = new Snapshots(admin)) {
             client.run("create table audit (mark int)");
             schema.forEach(client::run);
             client.run("create table items (id int, foreign key (id) references orders (id))");
-            client.run("insert into orders (item, data, bytes, weight) values (?, 'null', ?, 1.2345678), (null, null, null, null)", TEXT, new byte[] {0, -1, '\''});
+            client.run(
+                    "insert into orders (item, data, bytes, weight) values (?, 'null', ?, 1.2345678), (null, null, null, null)",
+                    TEXT,
+                    new byte[] {0, -1, '\''});
             List<String> before = rows(client);
             Runnable restore = snapshots.save();
 
@@ -83,10 +107,14 @@ class SnapshotsTest {
     private static List<String> rows(Client client) throws SQLException {
         List<String> cells = new ArrayList<>();
         for (String table : List.of("orders", "items", "audit")) {
-            try (Statement query = client.connection.createStatement(); ResultSet rows = query.executeQuery("select * from " + table + " order by 1")) {
+            try (Statement query = client.connection.createStatement();
+                    ResultSet rows = query.executeQuery("select * from " + table + " order by 1")) {
                 while (rows.next()) {
                     for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
-                        cells.add(rows.getMetaData().getColumnName(column).equals("bytes") ? Arrays.toString(rows.getBytes(column)) : rows.getString(column));
+                        cells.add(
+                                rows.getMetaData().getColumnName(column).equals("bytes")
+                                        ? Arrays.toString(rows.getBytes(column))
+                                        : rows.getString(column));
                     }
                 }
             }

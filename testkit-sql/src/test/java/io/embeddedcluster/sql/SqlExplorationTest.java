@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,9 +46,9 @@ class SqlExplorationTest {
     }
 
     private static String explore(Server server, Mistake mistake, String except) {
-        return EngineTestKit.engine("junit-jupiter")
-                .selectors(selectClass(ExplorationFiles.forget(ShopTestCase.class)))
-                .configurationParameters(Map.of(
+        return summary(
+                ShopTestCase.class,
+                Map.of(
                         "shop.url",
                         server.newDatabase() + "&socketTimeout=" + (server == Server.POSTGRESQL ? "10" : "10000"),
                         "shop.mistake",
@@ -57,7 +58,13 @@ class SqlExplorationTest {
                         "embeddedcluster.explore.except",
                         except,
                         ExplorationSpec.BEYOND_PLAN,
-                        "false"))
+                        "false"));
+    }
+
+    private static String summary(Class<?> testCase, Map<String, String> parameters) {
+        return EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(ExplorationFiles.forget(testCase)))
+                .configurationParameters(parameters)
                 .execute()
                 .containerEvents()
                 .reportingEntryPublished()
@@ -80,8 +87,36 @@ class SqlExplorationTest {
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
     void correctShopIsNotBlamed(Server server) {
         assertThat(explore(server, Mistake.NONE, "IDLE"))
-                .contains(" 0 violations, 0 deadlines, ", "COMMIT after INSERT into orders and UPDATE stock by shop")
+                .contains(
+                        " 0 violations, 0 deadlines, ",
+                        "COMMIT after INSERT into orders and UPDATE stock by shop",
+                        "The testkit has not created the database behind db")
                 .doesNotContain("serialization-failure");
+    }
+
+    @Test
+    void conditionWithTheClockOfTheDatabaseNeedsRealTime() {
+        assertThat(summary(
+                        LeaseTestCase.class,
+                        Map.of(
+                                "embeddedcluster.explore.except",
+                                ONLY_STATEMENTS,
+                                "embeddedcluster.explore.fail",
+                                "none")))
+                .contains("in real time, because UPDATE leases reads the clock of the database")
+                .doesNotContain("may share", "does not restore");
+    }
+
+    @EmbeddedCluster(brokers = 0, quorum = 1)
+    static class LeaseTestCase {
+        @ExploreTest(seconds = 1)
+        void test(World world) {
+            try (Client client = new Client(Sql.postgres(world, "db", "create table leases as select now() as due")
+                    .jdbcUrl())) {
+                assertThat(client.outcomes("update leases set due = null where due < now()"))
+                        .hasSize(1);
+            }
+        }
     }
 
     @EmbeddedCluster(brokers = 0, quorum = 1)

@@ -1,15 +1,15 @@
 package io.embeddedcluster.sql;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.embeddedcluster.internal.command.CommandTable;
-import io.embeddedcluster.Cluster;
-import io.embeddedcluster.internal.command.LaunchedWorld;
-import io.embeddedcluster.internal.command.LaunchedSystem;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.command.CommandTable;
+import io.embeddedcluster.internal.command.LaunchedSystem;
+import io.embeddedcluster.internal.command.LaunchedWorld;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.world.World;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,12 +43,19 @@ class WrongUseTest {
         assertThatThrownBy(() -> db.rows("delete from orders")).hasMessageContaining("expected: one SELECT");
     }
 
-@Test
-void optionOfAProgramKeepsTheFormOfItsUrlAndRefusesAPassword() {
-Cluster cluster = Cluster.builder().brokers(1).start();
-try (LaunchedWorld program = new LaunchedWorld().add(new LaunchedSystem.Launched(cluster, List.of(), new CommandTable("command")))) {
-assertThat(program.open(List.of(), List.of("db=mysql://shop@127.0.0.1:1/shop"))).anyMatch(line -> line.matches("sql.db.url=mysql://shop@127.0.0.1:\\d{4,}/shop"));
-for (String wrong : List.of("other=mysql://shop:secret@127.0.0.1:1/shop", "mysql://127.0.0.1:1/shop?password=secret")) {
-assertThatThrownBy(() -> program.open(List.of(), List.of(wrong))).hasMessageStartingWith("--sql").hasMessageNotContaining("secret");
-}}}
+    @Test
+    void optionOfAProgramKeepsTheFormOfItsUrlAndRefusesAPassword() {
+        Cluster cluster = Cluster.builder().brokers(1).start();
+        try (LaunchedWorld program =
+                new LaunchedWorld().add(new LaunchedSystem.Launched(cluster, List.of(), new CommandTable("command")))) {
+            assertThat(program.open(List.of(), List.of("db=mysql://shop@127.0.0.1:1/shop")))
+                    .anyMatch(line -> line.matches("sql.db.url=mysql://shop@127.0.0.1:\\d{4,}/shop"));
+            for (String wrong :
+                    List.of("other=mysql://shop:secret@127.0.0.1:1/shop", "mysql://127.0.0.1:1/shop?password=secret")) {
+                assertThatThrownBy(() -> program.open(List.of(), List.of(wrong)))
+                        .hasMessageStartingWith("--sql")
+                        .hasMessageNotContaining("secret");
+            }
+        }
+    }
 }

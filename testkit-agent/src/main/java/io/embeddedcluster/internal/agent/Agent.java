@@ -100,6 +100,8 @@ public final class Agent {
         return Endpoint.takeUseOfOtherProcess();
     }
 
-/** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
-public static void ownServer(int port) { Endpoint.OWN_SERVERS.add(port); }
+    /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
+    public static void ownServer(int port) {
+        Endpoint.OWN_SERVERS.add(port);
+    }
 }

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.agent;
 
-import java.util.Set;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,9 +29,9 @@ final class Endpoint {
     private static final Map<Integer, Endpoint> SINGLE = new HashMap<>();
 
     /** The ports of the servers in other processes that no other JVM uses. */
-static final Set<Integer> OWN_SERVERS = ConcurrentHashMap.newKeySet();
+    static final Set<Integer> OWN_SERVERS = ConcurrentHashMap.newKeySet();
 
-private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
+    private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
 
     volatile boolean isBlocking = true;
 
@@ -154,7 +154,8 @@ private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
             if (open.peer == null) {
                 open.lastReadRealNanos = System.nanoTime();
                 open.isAnswerDue = false;
-                HAS_USED_OTHER_PROCESS.compareAndSet(false, open.isClient && !OWN_SERVERS.contains(Short.toUnsignedInt((short) open.ports)));
+                HAS_USED_OTHER_PROCESS.compareAndSet(
+                        false, open.isClient && !OWN_SERVERS.contains(Short.toUnsignedInt((short) open.ports)));
             }
         }
     }

@@ -46,7 +46,7 @@ class NoFalseAlarmTest {
     @Test
     void slowSweeperPassesIfTheTestWaitsForItAndIsUnknownOtherwise() {
         assertThat(summaryOfGreen(PatientTestCase.class)).containsPattern("passed: .*lose-answer \\[1, 2, 3]");
-        // Only the first sweep can save an order in time, so the exploration may fail for lack of a judged case.
+        // No sweep saves an order in time, so the exploration fails for lack of a judged case.
         assertThat(summary(run(ImpatientTestCase.class, NO_PAIRS)))
                 .contains(
                         " 0 violations, 0 deadlines, ",

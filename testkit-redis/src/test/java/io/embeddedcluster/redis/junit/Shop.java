@@ -45,6 +45,10 @@ abstract class Shop {
 
     /** Repeats a step with a new connection, whatever becomes of the step. */
     final void every(Duration pause, Consumer<Jedis> step) {
+        every(Duration.ZERO, pause, step);
+    }
+
+    private void every(Duration delay, Duration pause, Consumer<Jedis> step) {
         Runnable attempt = () -> {
             try (Jedis client = connect()) {
                 step.accept(client);
@@ -52,7 +56,8 @@ abstract class Shop {
                 // The next round tries again.
             }
         };
-        Future<?> unusedRounds = threads.scheduleWithFixedDelay(attempt, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+        Future<?> unusedRounds =
+                threads.scheduleWithFixedDelay(attempt, delay.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Starts a worker that loses an order if the answer to its LPOP is lost. */
@@ -73,7 +78,8 @@ abstract class Shop {
                     shipped.add(order);
                     client.lrem("open", 0, order);
                 }));
-        every(sweep, client -> move(client, "open", "orders"));
+        // A sweep at the start could take back an order that is being shipped.
+        every(sweep, sweep, client -> move(client, "open", "orders"));
     }
 
     private static String move(Jedis client, String from, String to) {

@@ -220,15 +220,21 @@ public class SystemAdapter {
     }
 
     /** {@return what the user must do so that each run begins with the same data, as whole sentences} */
-public Optional<String> adviceOnData() { return Optional.empty(); }
+    public Optional<String> adviceOnData() {
+        return Optional.empty();
+    }
 
-/** {@return why the application needs real time, as a part of a sentence} */
-public Optional<String> againstSkippedTime() { return Optional.empty(); }
+    /** {@return why the application needs real time, as a part of a sentence} */
+    public Optional<String> againstSkippedTime() {
+        return Optional.empty();
+    }
 
-/** {@return whether each client waits for its answer, so that the stack of the test shows the test's own reads} Threading: any thread. */
-public boolean hasBlockingReads() { return false; }
+    /** {@return whether each client waits for its answer, so that the stack of the test shows the test's own reads} Threading: any thread. */
+    public boolean hasBlockingReads() {
+        return false;
+    }
 
-/** {@return how many messages the servers have given up after timers that are much shorter than in production} */
+    /** {@return how many messages the servers have given up after timers that are much shorter than in production} */
     public long givenUpCount() {
         return 0;
     }

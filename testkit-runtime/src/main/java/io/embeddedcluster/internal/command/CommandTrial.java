@@ -29,7 +29,9 @@ final class CommandTrial implements Trial {
     CommandTrial(LaunchedWorld launched, CommandOptions options) {
         this.launched = launched;
         this.options = options;
-        this.addresses = Stream.concat(launched.logins().stream(), launched.openLinks(options.ofWorld.links, options.ofWorld.databases).stream())
+        this.addresses = Stream.concat(
+                        launched.logins().stream(),
+                        launched.openLinks(options.ofWorld.links, options.ofWorld.databases).stream())
                 .toList();
     }
 

@@ -1,7 +1,8 @@
 package io.embeddedcluster.internal.command;
 
-import java.util.Map;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.Map;
+
 /** Opens the links of the option {@code --sql}. The JDK's {@code ServiceLoader} finds the implementation in testkit-sql. Threading: the main thread. */
 public interface LaunchedDatabases {
     /**

@@ -1,7 +1,5 @@
 package io.embeddedcluster.internal.command;
 
-import java.util.Map;
-import java.util.ServiceLoader;
 import io.embeddedcluster.internal.command.LaunchedSystem.Launched;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -13,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +63,8 @@ public final class LaunchedWorld implements AutoCloseable {
      * @param databases each as {@code name=url}
      * @return all addresses, as {@code key=value}
      */
-    public List<String> open(List<String> links, List<String> databases) { List<String> lines = openLinks(links, databases);
+    public List<String> open(List<String> links, List<String> databases) {
+        List<String> lines = openLinks(links, databases);
         lines.add("toxiproxy.url=" + world().toxiproxyUrl());
         lines.add("seed=" + world().seed());
         return lines;
@@ -79,20 +80,25 @@ public final class LaunchedWorld implements AutoCloseable {
                 throw new IllegalArgumentException("--link: " + link + " (expected: name=host:port)");
             }
             lines.add(
-                    "link." + parts[0] + "=" + world().link(parts[0], parts[1]).address()); }
-databases.forEach(database -> openDatabase(database).forEach((key, value) -> lines.add(key + "=" + value)));
-return lines; }
+                    "link." + parts[0] + "=" + world().link(parts[0], parts[1]).address());
+        }
+        databases.forEach(database -> openDatabase(database).forEach((key, value) -> lines.add(key + "=" + value)));
+        return lines;
+    }
 
-/** The URL can have a password, so no message repeats it. */
-private Map<String, String> openDatabase(String option) {
-String[] parts = option.split("=", 2);
-if (parts.length < 2 || parts[0].contains(":")) {
-throw new IllegalArgumentException("--sql has no name (expected: name=url, as in db=postgresql://127.0.0.1:5432/shop)");
-}
-return ServiceLoader.load(LaunchedDatabases.class, LaunchedDatabases.class.getClassLoader()).findFirst()
-.orElseThrow(() -> new IllegalArgumentException("--sql in the program of one system (expected: testkit-all-standalone.jar)"))
-.link(world(), parts[0], parts[1]);
-}
+    /** The URL can have a password, so no message repeats it. */
+    private Map<String, String> openDatabase(String option) {
+        String[] parts = option.split("=", 2);
+        if (parts.length < 2 || parts[0].contains(":")) {
+            throw new IllegalArgumentException(
+                    "--sql has no name (expected: name=url, as in db=postgresql://127.0.0.1:5432/shop)");
+        }
+        return ServiceLoader.load(LaunchedDatabases.class, LaunchedDatabases.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--sql in the program of one system (expected: testkit-all-standalone.jar)"))
+                .link(world(), parts[0], parts[1]);
+    }
 
     /** {@return the addresses with their logins, and the URLs, as {@code key=value}} A program does not print them. */
     List<String> logins() {

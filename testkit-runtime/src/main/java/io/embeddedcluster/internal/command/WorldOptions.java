@@ -24,9 +24,15 @@ final class WorldOptions {
                     "A link in front of another service, such as a database; repeatable. The key link.<name> has its address.")
     List<String> links = new ArrayList<>();
 
-@Option(names = "--sql", paramLabel = "<name=url>", scope = ScopeType.INHERIT,
-description = "A link that knows the statements of a database, as in db=postgresql://127.0.0.1:5432/shop; repeatable; only in testkit-all. The key sql.<name>.url has its URL.")
-List<String> databases = new ArrayList<>();
+    @Option(
+            names = "--sql",
+            paramLabel = "<name=url>",
+            scope = ScopeType.INHERIT,
+            description =
+                    "A link that knows the statements of a database, as in db=postgresql://127.0.0.1:5432/shop; repeatable; only in testkit-all. The key sql.<name>.url has its URL.")
+    List<String> databases = new ArrayList<>();
 
-boolean hasLinks() { return !links.isEmpty() || !databases.isEmpty(); }
+    boolean hasLinks() {
+        return !links.isEmpty() || !databases.isEmpty();
+    }
 }

@@ -36,6 +36,8 @@ record Baseline(
         @Nullable Set<String> background,
         Traces traces,
         String withoutKills,
-        List<String> untriedLinks, String adviceOnData, String againstSkippedTime,
+        List<String> untriedLinks,
+        String adviceOnData,
+        String againstSkippedTime,
         long seed)
         implements Serializable {}

@@ -50,7 +50,8 @@ final class Calibration {
     Optional<Calibrated> run(Optional<Workers> offered) {
         reason = offered.flatMap(Workers::obstacle).orElse("");
         Optional<Workers> workers = offered.filter(any -> reason.isEmpty());
-        Optional<Calibrated> fastest = workers.flatMap(given -> inWorkers(given, given.maySkipTime()).flatMap(found -> unlessClocksDiffer(given, found)));
+        Optional<Calibrated> fastest = workers.flatMap(
+                given -> inWorkers(given, given.maySkipTime()).flatMap(found -> unlessClocksDiffer(given, found)));
         if (fastest.isPresent()) {
             return fastest;
         }
@@ -65,15 +66,17 @@ final class Calibration {
     }
 
     /** The clock of a server in another process does not jump. */
-private Optional<Calibrated> unlessClocksDiffer(Workers workers, Calibrated found) {
-String against = found.baselines().second().againstSkippedTime();
-if (against.isEmpty() || !workers.maySkipTime()) { return Optional.of(found); }
-workers.discard();
-reason = against;
-return Optional.empty();
-}
+    private Optional<Calibrated> unlessClocksDiffer(Workers workers, Calibrated found) {
+        String against = found.baselines().second().againstSkippedTime();
+        if (against.isEmpty() || !workers.maySkipTime()) {
+            return Optional.of(found);
+        }
+        workers.discard();
+        reason = against;
+        return Optional.empty();
+    }
 
-private Optional<Calibrated> inWorkers(Workers workers, boolean skipsTime) {
+    private Optional<Calibrated> inWorkers(Workers workers, boolean skipsTime) {
         Runner runner = workers.runner(skipsTime);
         Way alone = new Way(skipsTime ? Way.Place.WORKERS_THAT_SKIP_TIME : Way.Place.WORKERS, runner, 1);
         Optional<String> againstOverlap = Optional.empty();
@@ -140,13 +143,10 @@ private Optional<Calibrated> inWorkers(Workers workers, boolean skipsTime) {
         String reasons = againstOverlap
                 .map(against -> reason.isEmpty() ? against : reason + ", and " + against)
                 .orElse(reason);
-        String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " " + second.baseline().orElseThrow().adviceOnData();
-return new Calibrated(
-                way,
-                first,
-                second,
-                Optional.of(remarks.strip()).filter(text -> !text.isEmpty()),
-                hasRunInOwnJvm);
+        String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " "
+                + second.baseline().orElseThrow().adviceOnData();
+        return new Calibrated(
+                way, first, second, Optional.of(remarks.strip()).filter(text -> !text.isEmpty()), hasRunInOwnJvm);
     }
 
     private static String remark(Way way, String reason) {

@@ -1,9 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
-import java.util.function.Function;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.MomentCounter;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -131,8 +131,10 @@ public final class QuietRun extends Run {
             public void finish(Optional<Throwable> failure) throws Throwable {
                 try (log) {
                     if (failure.isPresent()) {
-                        ofMembers(world, SystemAdapter::adviceOnData).map(Note::new).ifPresent(failure.get()::addSuppressed);
-throw failed(failure.get());
+                        ofMembers(world, SystemAdapter::adviceOnData)
+                                .map(Note::new)
+                                .ifPresent(failure.get()::addSuppressed);
+                        throw failed(failure.get());
                     }
                     Baseline baseline = isBaseline ? baseline(trial, counter.counts(), countsOfSetUp, log) : null;
                     check(world);
@@ -184,20 +186,27 @@ throw failed(failure.get());
                 background,
                 traces,
                 withoutKills,
-                untriedLinks, ofMembers(world, SystemAdapter::adviceOnData).orElse(""), ofMembers(world, SystemAdapter::againstSkippedTime).orElse(""), world.seed());
+                untriedLinks,
+                ofMembers(world, SystemAdapter::adviceOnData).orElse(""),
+                ofMembers(world, SystemAdapter::againstSkippedTime).orElse(""),
+                world.seed());
     }
 
     private static Optional<String> ofMembers(JoinedWorld world, Function<SystemAdapter, Optional<String>> question) {
-return world.members().stream().flatMap(member -> question.apply(member.adapter()).stream()).findFirst();
-}
+        return world.members().stream()
+                .flatMap(member -> question.apply(member.adapter()).stream())
+                .findFirst();
+    }
 
-private static Optional<String> untried(ClusterParts link, StepLog log) {
+    private static Optional<String> untried(ClusterParts link, StepLog log) {
         String name = "the link " + link.cluster().nodes().get(0).name() + ", because ";
         boolean hasSteps = log.kinds().stream().anyMatch(kind -> kind.member().equals(link));
         Optional<String> unread = link.adapter().unreadReason();
         return hasSteps
                 ? unread.map(reason -> "a part of " + name + reason)
-                : Optional.of(name + unread.orElse("no client has used it"));
+                : unread.or(() -> Optional.of("no client has used it")
+                                .filter(any -> !link.engine().isAutomatic()))
+                        .map(name::concat);
     }
 
     /** {@return the steps, topics and queues that still grow while the application is idle; null if the clock does not jump} */

@@ -117,6 +117,16 @@ final class Search {
         return failuresOfWorkers;
     }
 
+    /** A run in the test's own JVM must not meet the data of earlier tests. */
+    private Runner runnerInRealTime() {
+        makeRoomForOwnJvm();
+        return exploration
+                .workers()
+                .filter(any -> way.place() != Way.Place.OWN_JVM && RunData.hasLeftovers())
+                .map(workers -> workers.runner(false))
+                .orElse(exploration.own());
+    }
+
     private Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - beginNanos);
     }
@@ -353,17 +363,14 @@ final class Search {
                     result, evidence, when, spec.accepted().hint(spec.test(), planned), failsTest, isTooLong);
             boolean needsRealTime =
                     run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME && Judge.needsRealTime(evidence);
-            boolean isInOwnJvm = (failsTest || needsRealTime) && !isTooLong && !planned.isInSetUp();
-            if (isInOwnJvm) {
-                makeRoomForOwnJvm();
-            }
+            Runner runner = (failsTest || needsRealTime) && !isTooLong && !planned.isInSetUp()
+                    ? runnerInRealTime()
+                    : run.way().runner();
             int tries = SHOWING_TRIES
                     * evidence.repeats().size()
                     / Judge.failedRepeats(evidence).size();
             for (int count = 0; count < tries; count++) {
-                Outcome shown = runs.execute(
-                        isInOwnJvm ? exploration.own() : run.way().runner(),
-                        FaultRun.showing(planned, baselines, showing));
+                Outcome shown = runs.execute(runner, FaultRun.showing(planned, baselines, showing));
                 if (shown.isReported() || shown.ending() == Ending.WARNED) {
                     shown.report().ifPresent(report -> failuresOfWorkers.put(planned.name(), report));
                     Result same = result == Result.VIOLATION ? Result.SAME_VIOLATION : Result.SAME_DEADLINE;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
@@ -38,7 +38,7 @@ abstract class ClusterLifecycle extends FailureReports
             return;
         }
         RunData.saveNewStores();
-NewInstances.requireSameCluster(system, context);
+        NewInstances.requireSameCluster(system, context);
         useCluster(context);
         if (NestedRun.of(context).isPresent()) {
             NestedRun.closeWithClass(context);

@@ -30,8 +30,8 @@ public final class ConfigurationParameters {
     /** Whether testkit-drop-in serves containers and {@code @EmbeddedKafka}. */
     public static final String DROP_IN = "embeddedcluster.dropIn";
 
-/** Whether databases get their links without a request of the test. */
-public static final String SQL_LINKS = "embeddedcluster.sql.links";
+    /** Whether databases get their links without a request of the test. */
+    public static final String SQL_LINKS = "embeddedcluster.sql.links";
 
     /** The parameters of a cluster that no annotation has declared. */
     static final ConfigurationParameters OF_WORLD = new ConfigurationParameters("embeddedcluster");
@@ -85,7 +85,8 @@ public static final String SQL_LINKS = "embeddedcluster.sql.links";
         Set<String> names = new TreeSet<>(settingNames);
         names.addAll(List.of(
                 seed,
-                DROP_IN, SQL_LINKS,
+                DROP_IN,
+                SQL_LINKS,
                 EXPLORE,
                 ExplorationSpec.SECONDS,
                 ExplorationSpec.SHARD,

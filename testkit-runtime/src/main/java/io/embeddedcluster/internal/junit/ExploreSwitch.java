@@ -298,8 +298,10 @@ final class ExploreSwitch {
         ExtensionContext test = candidate.exploration().test();
         candidate.fresh().replaceClustersOfOwner(order.seed());
         BooleanSupplier execution = () -> {
-            NestedRun nested =
-                    candidate.fresh().undoAfter(() -> NestedRun.execute(run, order.test(), order.seed(), test::getConfigurationParameter, () -> {}));
+            NestedRun nested = candidate
+                    .fresh()
+                    .undoAfter(() -> NestedRun.execute(
+                            run, order.test(), order.seed(), test::getConfigurationParameter, () -> {}));
             runs.add(nested);
             return nested.find().isPresent() || nested.otherFailure().isPresent();
         };

@@ -131,8 +131,14 @@ public abstract class ExploreTemplate implements FaultTemplate {
         private CompletableFuture<Outcome> begin(Run run, long seed) {
             runs.beginRun(seed);
             RunInvocation invocation = new RunInvocation(run, () -> {});
-            return runs.undoAfter(() -> { if (run.showsFind()) { execute(invocation); } else { executeQuietly(invocation); }
-return invocation.outcome(runs.areParallel()); });
+            return runs.undoAfter(() -> {
+                if (run.showsFind()) {
+                    execute(invocation);
+                } else {
+                    executeQuietly(invocation);
+                }
+                return invocation.outcome(runs.areParallel());
+            });
         }
 
         /** JUnit needs at least one invocation. So a test that has only run in workers runs once as an ordinary test. */

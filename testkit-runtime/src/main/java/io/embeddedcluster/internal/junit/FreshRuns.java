@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.RunData;
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtensionContext;
 

@@ -104,7 +104,10 @@ final class JunitWorkers implements Workers {
     private CompletableFuture<Outcome> begin(WorkerCommand command, Execute order, CountDownLatch meeting) {
         CompletableFuture<Outcome> end;
         try {
-            WorkerJvm warm = idle.pollFirst();
+            WorkerJvm warm = idle.stream()
+                    .filter(each -> each.command().equals(command) && idle.remove(each))
+                    .findFirst()
+                    .orElse(null);
             WorkerJvm worker = warm == null ? WorkerPool.SHARED.take(command) : warm;
             busy.add(worker);
             end = CompletableFuture.supplyAsync(() -> execute(worker, order, meeting), work -> {

@@ -45,17 +45,19 @@ public record PlatformFile(Map<String, String> values, Properties ofJunit) {
     }
 
     /**
- * Returns a {@link #setting} that is true by default.
- *
- * @throws IllegalArgumentException if it is neither true nor false
- */
-public static boolean isOn(String name) {
-String value = setting(name).orElse("true");
-if (!value.matches("true|false")) { throw new IllegalArgumentException(name + ": " + value + " (expected: true or false)"); }
-return value.equals("true");
-}
+     * Returns a {@link #setting} that is true by default.
+     *
+     * @throws IllegalArgumentException if it is neither true nor false
+     */
+    public static boolean isOn(String name) {
+        String value = setting(name).orElse("true");
+        if (!value.matches("true|false")) {
+            throw new IllegalArgumentException(name + ": " + value + " (expected: true or false)");
+        }
+        return value.equals("true");
+    }
 
-private static ClassLoader loader() {
+    private static ClassLoader loader() {
         return Objects.requireNonNullElseGet(
                 Thread.currentThread().getContextClassLoader(), ClassLoader::getSystemClassLoader);
     }

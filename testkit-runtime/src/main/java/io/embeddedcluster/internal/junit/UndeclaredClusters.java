@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.RunData;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
@@ -28,12 +28,12 @@ public final class UndeclaredClusters extends FailureReports
     /** JUnit closes the oldest resource of a class last. So the explorations begin when the containers of the class have stopped. */
     @Override
     public void beforeAll(ExtensionContext context) throws ClassNotFoundException {
-if (RunData.isInRun()) {
-// A static initializer can start and fill a database, and no later run repeats it.
-Class<?> test = context.getRequiredTestClass();
-Class.forName(test.getName(), true, test.getClassLoader());
-RunData.saveNewStores();
-}
+        if (RunData.isInRun()) {
+            // A static initializer can start and fill a database, and no later run repeats it.
+            Class<?> test = context.getRequiredTestClass();
+            Class.forName(test.getName(), true, test.getClassLoader());
+            RunData.saveNewStores();
+        }
         if (ExploreSwitch.isOn(context)) {
             hasSeenTest = true;
             ExploreSwitch unusedReserved = ExploreSwitch.around(context);
@@ -41,9 +41,12 @@ RunData.saveNewStores();
     }
 
     @Override
-public void beforeEach(ExtensionContext context) { RunData.saveNewStores(); }
+    public void beforeEach(ExtensionContext context) {
+        RunData.saveNewStores();
+    }
 
-@Override public void interceptTestMethod(
+    @Override
+    public void interceptTestMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
         Optional<NestedRun> nested = NestedRun.of(context);

@@ -96,7 +96,9 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     }
 
     private void begin() {
-        List<Member> earlier = RunningClusters.all().stream().filter(member -> mode != Mode.ONLY_NEW || member.engine().isAutomatic()).toList();
+        List<Member> earlier = RunningClusters.all().stream()
+                .filter(member -> mode != Mode.ONLY_NEW || member.engine().isAutomatic())
+                .toList();
         afterRun.add(RunningClusters.watch(this));
         for (Member member : earlier) {
             Supplier<Runnable> renewal = mode == Mode.RENEWED ? RENEWALS.get(member.cluster()) : null;
@@ -143,13 +145,13 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     synchronized void beginTest(Optional<JoinedWorld> declared, Runnable action) {
         test = Thread.currentThread();
         world = declared;
-whenWorldRuns = action;
-joinAll();
-}
+        whenWorldRuns = action;
+        joinAll();
+    }
 
-/** A link must wait for the first cluster. */
-private void joinAll() {
-List<Member> running = RunningClusters.all();
+    /** A link must wait for the first cluster. */
+    private void joinAll() {
+        List<Member> running = RunningClusters.all();
         Stream.concat(started.stream(), lasting.stream())
                 .filter(running::contains)
                 .sorted(Comparator.comparing(Member::isLink))

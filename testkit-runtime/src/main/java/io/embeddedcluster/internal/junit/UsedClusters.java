@@ -35,7 +35,9 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
         Set<Member> used = ConcurrentHashMap.newKeySet();
         List<Runnable> removals = new CopyOnWriteArrayList<>();
         RunningClusters.Watcher watcher = member -> {
-if (member.engine().isAutomatic()) { return; }
+            if (member.engine().isAutomatic()) {
+                return;
+            }
             if (member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)) {
                 removals.add(member.engine().edges().install("the use of the cluster", node -> noting(member, used)));
             } else {

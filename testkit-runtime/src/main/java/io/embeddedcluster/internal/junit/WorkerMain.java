@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.Causes;
 import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.QuietRun;
+import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.worker.Leftovers;
@@ -84,7 +84,8 @@ final class WorkerMain {
             } else {
                 NestedRun nested = SetUp.watch(
                         execute.run(),
-                        () -> RunData.undoAfter(() -> NestedRun.execute(execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute))));
+                        () -> RunData.undoAfter(() -> NestedRun.execute(
+                                execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute))));
                 answer(execute, nested.find().map(Throwable.class::cast), nested.otherFailure());
             }
         }
@@ -96,9 +97,13 @@ final class WorkerMain {
             runs.beginRun(execute.seed());
             RunInvocation invocation = new RunInvocation(execute.run(), () -> meet(execute));
             Optional<Throwable> find = RunData.undoAfter(() -> {
-Optional<Throwable> ofRun = SetUp.watch(execute.run(), () -> { junit.accept(invocation); return invocation.find(); });
-runs.replaceClustersOfOwner(0);
-return ofRun; });
+                Optional<Throwable> ofRun = SetUp.watch(execute.run(), () -> {
+                    junit.accept(invocation);
+                    return invocation.find();
+                });
+                runs.replaceClustersOfOwner(0);
+                return ofRun;
+            });
             answer(execute, find, invocation.otherFailure());
         }
     }

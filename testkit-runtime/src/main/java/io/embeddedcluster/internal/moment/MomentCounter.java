@@ -76,7 +76,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private final Set<String> startsOfTest = new HashSet<>();
     private final ReadsOfTest readsOfTest = new ReadsOfTest();
-private final Successors successors = new Successors();
+    private final Successors successors = new Successors();
     private final TestStack test = new TestStack();
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
@@ -113,7 +113,7 @@ private final Successors successors = new Successors();
         wrongAddresses.add(occurrence);
         countAllNames(occurrence, sendLog.add(occurrence));
         readsOfTest.add(occurrence);
-successors.add(occurrence);
+        successors.add(occurrence);
         if (occurrence.isEffect()) {
             note(lists, occurrence);
         } else if (occurrence.role() == RequestRole.RECEIVES) {

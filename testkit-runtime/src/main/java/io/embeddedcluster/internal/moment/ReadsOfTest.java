@@ -1,11 +1,12 @@
 package io.embeddedcluster.internal.moment;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.embeddedcluster.internal.catalog.FaultType;
-import java.util.List;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
  * Finds the reads with which only the test looks at a store, although the test shares its connections with the application. A fault at such a read
  * would fail the test, and say nothing about the application.
@@ -22,7 +23,10 @@ final class ReadsOfTest {
 
     void add(Occurrence occurrence) {
         SystemAdapter adapter = occurrence.member().adapter();
-        if (occurrence.role() == RequestRole.READS && occurrence.side() == FaultType.Side.BEFORE && occurrence.instance().isEmpty() && adapter.hasBlockingReads()) {
+        if (occurrence.role() == RequestRole.READS
+                && occurrence.side() == FaultType.Side.BEFORE
+                && occurrence.instance().isEmpty()
+                && adapter.hasBlockingReads()) {
             List<String> name = occurrence.stepNames();
             if (lookCount >= MOST_LOOKS) {
                 byName.remove(name);

@@ -113,9 +113,11 @@ public final class SkippedTime {
     }
 
     /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
-public static void ownServer(int port) { call("ownServer", port); }
+    public static void ownServer(int port) {
+        call("ownServer", port);
+    }
 
-private static Optional<Object> call(String name, Object... arguments) {
+    private static Optional<Object> call(String name, Object... arguments) {
         return AGENT.map(agent -> {
             try {
                 return Stream.of(agent.getMethods())

@@ -42,7 +42,8 @@ public final class WorkerJvm {
         reader.start();
     }
 
-    WorkerCommand command() {
+    /** {@return how the worker was started} */
+    public WorkerCommand command() {
         return command;
     }
 

@@ -45,7 +45,8 @@ final class FreshJvm {
             command.add(Java.PROGRAM);
             command.addAll(row.jvmOptions());
             command.addAll(List.of(
-                    "-Djava.io.tmpdir=" + folder.path(),
+                    // PostgreSQL runs as another user than root, and removes its files after its JVM.
+                    "-Djava.io.tmpdir=" + (peer == Peer.POSTGRES ? folder.path().getParent() : folder.path()),
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                     "-Drocketmq.namesrv.domain=127.0.0.1",
                     "-classpath",

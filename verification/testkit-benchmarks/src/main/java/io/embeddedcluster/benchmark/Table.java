@@ -12,6 +12,7 @@ enum Table {
     FLOOR,
     EXPLORATION,
     SHARE,
+    SQL,
     DROPIN,
     REDIS,
     RABBITMQ,
@@ -37,6 +38,7 @@ enum Table {
         }
         return switch (peer.size().protocol()) {
             case AMQP -> RABBITMQ;
+            case SQL -> SQL;
             case JMS -> JMS;
             case ROCKETMQ -> ROCKETMQ;
             default -> peer.size().hasKeys() ? REDIS : RESULTS;
@@ -45,7 +47,7 @@ enum Table {
 
     /** {@return whether each row gets all its rounds, however slow it is, because one JVM would show too much noise} */
     boolean needsManyJvms() {
-        return this == JMS || this == EXPLORE || this == DROPIN;
+        return this == JMS || this == EXPLORE || this == DROPIN || this == SQL;
     }
 
     /** {@return the number of rounds, unless an option names another number} */
@@ -53,7 +55,7 @@ enum Table {
         return switch (this) {
             case EXPLORE -> 41; // to show a difference of a few percent
             case JMS -> 21;
-            case DROPIN -> 3;
+            case DROPIN, SQL -> 3;
             default -> 9;
         };
     }

@@ -1,12 +1,12 @@
 package io.embeddedcluster.dropin.internal.docker;
 
-import java.io.InputStreamReader;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,14 +27,20 @@ final class Answer implements DockerHttpClient.Response {
 
     /** @param value maps, lists, texts and numbers */
     static Answer json(Object value) {
-        return text(new Gson().toJson(value)); }
+        return text(new Gson().toJson(value));
+    }
 
-static Answer text(String text) { return new Answer(200, text.getBytes(StandardCharsets.UTF_8)); }
+    static Answer text(String text) {
+        return new Answer(200, text.getBytes(StandardCharsets.UTF_8));
+    }
 
-/** Reads and closes a response of the real Docker. */
-static JsonObject read(DockerHttpClient.Response response) {
-try (response) { return JsonParser.parseReader(new InputStreamReader(response.getBody(), StandardCharsets.UTF_8)).getAsJsonObject(); }
-}
+    /** Reads and closes a response of the real Docker. */
+    static JsonObject read(DockerHttpClient.Response response) {
+        try (response) {
+            return JsonParser.parseReader(new InputStreamReader(response.getBody(), StandardCharsets.UTF_8))
+                    .getAsJsonObject();
+        }
+    }
 
     static Answer done() {
         return new Answer(204, new byte[0]);

@@ -1,8 +1,8 @@
 package io.embeddedcluster.dropin.internal.docker;
 
-import io.embeddedcluster.dropin.internal.image.DatabaseImage;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.embeddedcluster.dropin.internal.image.DatabaseImage;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import io.embeddedcluster.internal.config.JsonTrees;
 import java.io.IOException;
@@ -26,9 +26,12 @@ record ContainerSpec(JsonObject json) {
         return ImageName.parse(json.get("Image").getAsString());
     }
 
-    private Optional<JsonElement> at(String... path) { return at(json, path); }
+    private Optional<JsonElement> at(String... path) {
+        return at(json, path);
+    }
 
-static Optional<JsonElement> at(JsonObject root, String... path) { Optional<JsonElement> element = Optional.of(root);
+    static Optional<JsonElement> at(JsonObject root, String... path) {
+        Optional<JsonElement> element = Optional.of(root);
         for (String name : path) {
             element = element.map(parent -> parent.getAsJsonObject().get(name)).filter(child -> !child.isJsonNull());
         }
@@ -82,13 +85,18 @@ static Optional<JsonElement> at(JsonObject root, String... path) { Optional<Json
     }
 
     /** {@return false if the data can be older than the container, or can serve other JVMs: in a volume, or in a container for reuse} */
-boolean hasOnlyOwnData() {
-return !members("Labels").containsKey("org.testcontainers.hash")
-&& Stream.of("Mounts", "VolumesFrom").flatMap(name -> at("HostConfig", name).stream()).flatMap(JsonTrees::elements).findAny().isEmpty()
-&& texts("HostConfig", "Binds").stream().allMatch(bind -> bind.contains(":" + DatabaseImage.SCRIPTS) || bind.contains(":/etc/"));
-}
+    boolean hasOnlyOwnData() {
+        return !members("Labels").containsKey("org.testcontainers.hash")
+                && Stream.of("Mounts", "VolumesFrom")
+                        .flatMap(name -> at("HostConfig", name).stream())
+                        .flatMap(JsonTrees::elements)
+                        .findAny()
+                        .isEmpty()
+                && texts("HostConfig", "Binds").stream()
+                        .allMatch(bind -> bind.contains(":" + DatabaseImage.SCRIPTS) || bind.contains(":/etc/"));
+    }
 
-List<String> aliases() {
+    List<String> aliases() {
         return members("NetworkingConfig", "EndpointsConfig").keySet().stream()
                 .flatMap(network -> texts("NetworkingConfig", "EndpointsConfig", network, "Aliases").stream())
                 .toList();
@@ -99,11 +107,14 @@ List<String> aliases() {
         Map<String, byte[]> files = new LinkedHashMap<>();
         for (String bind : texts("HostConfig", "Binds")) {
             Matcher parts = Pattern.compile("(.+):(/[^:]*)(:[\\w,]+)?").matcher(bind);
-            if (!parts.matches() || !Files.isRegularFile(Path.of(parts.group(1)))) {
+            boolean hasScripts = parts.matches() && parts.group(2).matches(DatabaseImage.SCRIPTS + "/?");
+            if (!hasScripts && (!parts.matches() || !Files.isRegularFile(Path.of(parts.group(1))))) {
                 throw new IllegalArgumentException("the volume " + bind + " (expected: a single config file)");
             }
-            try {
-                files.put(parts.group(2), Files.readAllBytes(Path.of(parts.group(1))));
+            try (Stream<Path> bound = Files.walk(Path.of(parts.group(1)), 1)) {
+                for (Path file : bound.filter(Files::isRegularFile).toList()) {
+                    files.put(parts.group(2) + (hasScripts ? "/" + file.getFileName() : ""), Files.readAllBytes(file));
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,22 +1,19 @@
 package io.embeddedcluster.dropin.internal.docker;
 
-import io.embeddedcluster.dropin.internal.image.DatabaseImage;
-import io.embeddedcluster.dropin.internal.served.Settings;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
+import io.embeddedcluster.dropin.internal.image.DatabaseImage;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import io.embeddedcluster.dropin.internal.image.Images;
 import io.embeddedcluster.dropin.internal.image.Recipe;
 import io.embeddedcluster.dropin.internal.image.Servers;
 import io.embeddedcluster.dropin.internal.served.Served;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Response;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +36,7 @@ final class DockerApi implements DockerHttpClient {
     private static final Pattern OF_IMAGE = Pattern.compile("GET /images/(.+)/json");
 
     private final Optional<RealDocker> real;
-private final Optional<LinkedContainers> databases;
+    private final Optional<LinkedContainers> databases;
     private final Map<String, ServedContainer> containers = new ConcurrentHashMap<>();
 
     /** The calls that have created each container that has not started yet. */
@@ -53,7 +50,7 @@ private final Optional<LinkedContainers> databases;
 
     DockerApi(Optional<RealDocker> real) {
         this.real = real;
-databases = real.map(LinkedContainers::new);
+        databases = real.map(LinkedContainers::new);
     }
 
     @Override
@@ -71,9 +68,12 @@ databases = real.map(LinkedContainers::new);
                     new Call(request));
         } else if (container.matches() && moved.containsKey(container.group(2))) {
             return real.orElseThrow().execute(renamed(request, container.group(2)));
-        } else if (container.matches() && databases.filter(known -> known.have(container.group(2))).isPresent()) {
-return databases.orElseThrow().execute(container.group(2), container.group(1) + " " + container.group(3), request);
-} else if (exec.matches() && outputs.containsKey(exec.group(1))) {
+        } else if (container.matches()
+                && databases.filter(known -> known.have(container.group(2))).isPresent()) {
+            return databases
+                    .orElseThrow()
+                    .execute(container.group(2), container.group(1) + " " + container.group(3), request);
+        } else if (exec.matches() && outputs.containsKey(exec.group(1))) {
             return exec.group(2).equals("start")
                     ? Answer.output(outputs.getOrDefault(exec.group(1), ""))
                     : endExec(exec.group(1));
@@ -103,8 +103,10 @@ return databases.orElseThrow().execute(container.group(2), container.group(1) + 
 
     private Response passOn(Request request, ImageName image) {
         return real.map(docker -> docker.execute(request))
-                .orElseGet(() ->
-                        Answer.failure("testkit-drop-in does not serve the image " + image + ", " + NO_DOCKER + Images.lack(image).map(lack -> " (expected: " + lack + ")").orElse("") + "."));
+                .orElseGet(() -> Answer.failure("testkit-drop-in does not serve the image " + image + ", " + NO_DOCKER
+                        + Images.lack(image)
+                                .map(lack -> " (expected: " + lack + ")")
+                                .orElse("") + "."));
     }
 
     private static Response withoutDocker(String line) {
@@ -133,8 +135,10 @@ return databases.orElseThrow().execute(container.group(2), container.group(1) + 
     private Response create(Call call) {
         ContainerSpec spec = new ContainerSpec(call.json());
         Optional<DatabaseImage> database = DatabaseImage.of(spec.image());
-if (database.isPresent() && databases.isPresent() && Settings.linksDatabases()) { return databases.get().create(call, spec, database.get()); }
-Optional<Function<Recipe, Servers>> image = offered(spec.image());
+        if (database.isPresent() && databases.isPresent() && Settings.linksDatabases()) {
+            return databases.get().create(call, spec, database.get());
+        }
+        Optional<Function<Recipe, Servers>> image = offered(spec.image());
         if (image.isEmpty()) {
             if (real.isPresent()
                     && !Images.prefersDocker(spec.image())
@@ -159,8 +163,7 @@ Optional<Function<Recipe, Servers>> image = offered(spec.image());
                     : Answer.failure("testkit-drop-in refuses for " + container.image() + ": " + refusal.getMessage()
                             + (real.isEmpty() ? ", " + NO_DOCKER : "") + ".");
         } catch (UncheckedIOException e) {
-            return Answer.failure(
-                    "testkit-drop-in cannot start " + container.image() + ": " + e.getMessage());
+            return Answer.failure("testkit-drop-in cannot start " + container.image() + ": " + e.getMessage());
         }
     }
 

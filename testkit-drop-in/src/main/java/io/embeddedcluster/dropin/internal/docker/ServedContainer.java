@@ -1,6 +1,5 @@
 package io.embeddedcluster.dropin.internal.docker;
 
-import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import io.embeddedcluster.dropin.internal.image.Images;
 import io.embeddedcluster.dropin.internal.image.Recipe;
@@ -9,6 +8,7 @@ import io.embeddedcluster.dropin.internal.image.Surroundings;
 import io.embeddedcluster.dropin.internal.served.ForwardedPort;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.junit.UndeclaredRun;

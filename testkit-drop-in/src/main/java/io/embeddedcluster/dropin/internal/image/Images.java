@@ -1,7 +1,7 @@
 package io.embeddedcluster.dropin.internal.image;
 
-import io.embeddedcluster.sql.internal.server.PostgresPrograms;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.sql.internal.server.PostgresPrograms;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,8 +25,10 @@ public final class Images {
                 RabbitServers::start,
                 "apache/(activemq|activemq-classic|activemq-artemis|artemis)",
                 Images::startJms,
-                "postgres", PostgresServers::start,
-"shopify/toxiproxy", ProxyServers::new,
+                "postgres",
+                PostgresServers::start,
+                "shopify/toxiproxy",
+                ProxyServers::new,
                 "testcontainers/ryuk",
                 recipe -> new ReaperServers());
         return all.entrySet().stream()
@@ -36,10 +38,13 @@ public final class Images {
     }
 
     /** {@return what the user must add, so that this module can serve an image} */
-public static Optional<String> lack(ImageName image) { return Optional.of(PostgresPrograms.EXPECTED).filter(any -> image.is("postgres") && !PostgresPrograms.exist()); }
+    public static Optional<String> lack(ImageName image) {
+        return Optional.of(PostgresPrograms.EXPECTED).filter(any -> image.is("postgres") && !PostgresPrograms.exist());
+    }
 
-/** {@return whether the image runs in Docker if there is a Docker} It serves other containers, or it is a database, whose version matters. */
-public static boolean prefersDocker(ImageName image) { return image.is("shopify/toxiproxy|postgres") || isReaper(image);
+    /** {@return whether the image runs in Docker if there is a Docker} It serves other containers, or it is a database, whose version matters. */
+    public static boolean prefersDocker(ImageName image) {
+        return image.is("shopify/toxiproxy|postgres") || isReaper(image);
     }
 
     /** {@return whether Testcontainers itself starts this image, to remove the other containers after the tests} */

@@ -1,55 +1,73 @@
 package io.embeddedcluster.dropin.internal.image;
 
-import java.util.stream.Stream;
-import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
-import io.embeddedcluster.sql.internal.server.PostgresServer;
-import io.embeddedcluster.dropin.internal.served.Settings;
-import io.embeddedcluster.world.RunningCluster;
-import java.util.LinkedHashMap;
-import java.util.regex.Pattern;
-import java.util.Locale;
 import io.embeddedcluster.dropin.internal.served.Served;
-import java.util.Collections;
-import java.util.Map;
-import io.embeddedcluster.sql.internal.engine.Login;
-import java.util.regex.Matcher;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.sql.internal.setup.Scripts;
-import java.util.List;
-import java.util.Optional;
+import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
+import io.embeddedcluster.sql.internal.engine.Login;
+import io.embeddedcluster.sql.internal.server.PostgresServer;
 import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
-import io.embeddedcluster.sql.internal.server.PostgresPrograms;
+import io.embeddedcluster.sql.internal.setup.Scripts;
+import io.embeddedcluster.world.RunningCluster;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
  * A real PostgreSQL instead of its container.
  *
  * @param link empty if the user has switched the links off
  */
-record PostgresServers(PostgresServer server, Optional<ContainerDatabase> link, ImageName image, int port) implements Servers {
+record PostgresServers(PostgresServer server, Optional<ContainerDatabase> link, ImageName image, int port)
+        implements Servers {
     private static final Pattern SETTING = Pattern.compile("([\\w.-]+)=(.*)");
 
     /** These settings would let the server use files of this machine. */
     private static final String OF_FILES = ".*_(file|directory|command)|ssl|include.*";
 
     static Servers start(Recipe recipe) {
-                recipe.dropVariables("PGDATA|PGUSER|PGPASSWORD|PGTZ");
+        recipe.dropVariables("PGDATA|PGUSER|PGPASSWORD|PGTZ");
         Login login = DatabaseImage.POSTGRES.admin("127.0.0.1", recipe::takeVariable);
-        boolean trustsAll = recipe.takeVariable("POSTGRES_HOST_AUTH_METHOD").filter("trust"::equals).isPresent();
+        boolean trustsAll = recipe.takeVariable("POSTGRES_HOST_AUTH_METHOD")
+                .filter("trust"::equals)
+                .isPresent();
         if (login.password().isEmpty() && !trustsAll) {
-            throw new IllegalArgumentException("a database without a password (expected: POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust)");
+            throw new IllegalArgumentException(
+                    "a database without a password (expected: POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust)");
         }
-        List<String> options = recipe.takeVariable("POSTGRES_INITDB_ARGS").stream().flatMap(text -> Stream.of(text.replaceAll("['\"]", "").split("\\s+"))).filter(word -> !word.isEmpty()).toList();
+        List<String> options = recipe.takeVariable("POSTGRES_INITDB_ARGS").stream()
+                .flatMap(text -> Stream.of(text.replaceAll("['\"]", "").split("\\s+")))
+                .filter(word -> !word.isEmpty())
+                .toList();
         Map<String, String> settings = settings(recipe.command());
         int port = Integer.parseInt(settings.getOrDefault("port", "5432"));
         List<String> scripts = recipe.takeFiles(DatabaseImage.SCRIPTS + "/+[^/]+\\.sql");
         recipe.requireAllTaken();
 
-        PostgresServer server = PostgresServer.start(new PostgresServer.Setup(login.user(), trustsAll ? "" : login.password(), options),
-                settings.entrySet().stream().map(setting -> setting.getKey() + " = '" + setting.getValue().replace("'", "''") + "'").toList());
+        PostgresServer server = PostgresServer.start(
+                new PostgresServer.Setup(login.user(), trustsAll ? "" : login.password(), options),
+                settings.entrySet().stream()
+                        .map(setting ->
+                                setting.getKey() + " = '" + setting.getValue().replace("'", "''") + "'")
+                        .toList());
         try {
             Login admin = new Login(new DatabaseUrl(login.url().at(server.address())), login.user(), login.password());
             fill(admin, scripts);
-            Optional<String> published = recipe.surroundings().publishedPort(port).map(number -> "127.0.0.1:" + number);
-            return new PostgresServers(server, Settings.linksDatabases() ? Optional.of(ContainerDatabase.link(admin, true, published, Settings.seed())) : Optional.empty(), recipe.image(), port);
+            Optional<String> published =
+                    recipe.surroundings().publishedPort(port).map(number -> "127.0.0.1:" + number);
+            return new PostgresServers(
+                    server,
+                    Settings.linksDatabases()
+                            ? Optional.of(ContainerDatabase.link(admin, true, published, Settings.seed()))
+                            : Optional.empty(),
+                    recipe.image(),
+                    port);
         } catch (RuntimeException refusal) {
             server.close();
             throw refusal;
@@ -58,18 +76,24 @@ record PostgresServers(PostgresServer server, Optional<ContainerDatabase> link, 
 
     private static void fill(Login admin, List<String> scripts) {
         String name = admin.url().database();
-        if (!name.equals("postgres")) { Scripts.run(admin.to("postgres"), "create database \"" + name.replace("\"", "\"\"") + "\""); }
+        if (!name.equals("postgres")) {
+            Scripts.run(admin.to("postgres"), "create database \"" + name.replace("\"", "\"\"") + "\"");
+        }
         scripts.forEach(script -> Scripts.run(admin, script));
     }
 
     /** The command is the program, and then settings such as {@code -c fsync=off}. The image adds a missing program. */
     private static Map<String, String> settings(List<String> command) {
         Map<String, String> settings = new LinkedHashMap<>();
-        for (String word : command.stream().dropWhile("postgres"::equals).filter(each -> !each.matches("(-c)?")).toList()) {
+        for (String word : command.stream()
+                .dropWhile("postgres"::equals)
+                .filter(each -> !each.matches("(-c)?"))
+                .toList()) {
             Matcher setting = SETTING.matcher(word.replaceFirst("^(--|-c ?)", ""));
             String name = setting.matches() ? setting.group(1).replace('-', '_').toLowerCase(Locale.ROOT) : "";
             if (name.isEmpty() || name.matches(OF_FILES)) {
-                throw new IllegalArgumentException("the command " + command + " (expected: postgres, with settings as -c name=value that need no files)");
+                throw new IllegalArgumentException("the command " + command
+                        + " (expected: postgres, with settings as -c name=value that need no files)");
             }
             settings.put(name, setting.group(2));
         }
@@ -79,30 +103,46 @@ record PostgresServers(PostgresServer server, Optional<ContainerDatabase> link, 
     @Override
     public String description() {
         return "a real PostgreSQL " + server.version()
-                + image.release().map(release -> Integer.toString(release / 100)).filter(wanted -> !wanted.equals(server.version())).map(wanted -> ", and not " + wanted).orElse("")
+                + image.release()
+                        .map(release -> Integer.toString(release / 100))
+                        .filter(wanted -> !wanted.equals(server.version()))
+                        .map(wanted -> ", and not " + wanted)
+                        .orElse("")
                 + (server.sortsByBytes() ? "; it sorts texts by their bytes" : "");
     }
 
     @Override
-    public Optional<RunningCluster> cluster() { return Optional.empty(); }
+    public Optional<RunningCluster> cluster() {
+        return Optional.empty();
+    }
 
     @Override
-    public List<NodeControl> nodes() { return link.map(ContainerDatabase::node).stream().toList(); }
+    public List<NodeControl> nodes() {
+        return link.map(ContainerDatabase::node).stream().toList();
+    }
 
     @Override
-    public Map<Integer, String> addresses() { return Map.of(port, link.map(ContainerDatabase::address).orElseGet(server::address)); }
+    public Map<Integer, String> addresses() {
+        return Map.of(port, link.map(ContainerDatabase::address).orElseGet(server::address));
+    }
 
     /** The image starts its server once for the scripts, and once for the test. */
     @Override
-    public List<String> log() { return Collections.nCopies(2, "LOG:  database system is ready to accept connections"); }
+    public List<String> log() {
+        return Collections.nCopies(2, "LOG:  database system is ready to accept connections");
+    }
 
     @Override
     public String execute(List<String> command) {
-        return String.join(" ", command).matches("(\\S*sh -c )?pg_isready[^;&|]*") ? "accepting connections\n" : Servers.super.execute(command);
+        return String.join(" ", command).matches("(\\S*sh -c )?pg_isready[^;&|]*")
+                ? "accepting connections\n"
+                : Servers.super.execute(command);
     }
 
     @Override
     public void close() {
-        try (server) { link.ifPresent(Served::close); }
+        try (server) {
+            link.ifPresent(Served::close);
+        }
     }
 }

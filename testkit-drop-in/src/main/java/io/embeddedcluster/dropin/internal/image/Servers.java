@@ -1,8 +1,8 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +18,14 @@ public interface Servers extends AutoCloseable {
     Optional<RunningCluster> cluster();
 
     /** {@return the nodes that a pause of the container freezes} */
-default List<NodeControl> nodes() { return cluster().map(running -> List.<NodeControl>copyOf(ClusterParts.of(running).engine().nodes())).orElse(List.of()); }
+    default List<NodeControl> nodes() {
+        return cluster()
+                .map(running -> List.<NodeControl>copyOf(
+                        ClusterParts.of(running).engine().nodes()))
+                .orElse(List.of());
+    }
 
-/** {@return the address on this machine for each port of the container} */
+    /** {@return the address on this machine for each port of the container} */
     Map<Integer, String> addresses();
 
     /** {@return the lines of the real server's log for which tests wait} */

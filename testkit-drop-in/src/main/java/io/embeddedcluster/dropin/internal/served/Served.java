@@ -1,11 +1,11 @@
 package io.embeddedcluster.dropin.internal.served;
 
-import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.World;
 import java.util.ArrayList;
@@ -57,12 +57,18 @@ public final class Served {
     }
 
     /** Closes a cluster. Testcontainers and Spring swallow the exception of a node, so {@link #requireNoDefect} throws it. */
-    public static void close(RunningCluster cluster) { keepDefectOf(cluster::close); }
+    public static void close(RunningCluster cluster) {
+        keepDefectOf(cluster::close);
+    }
 
-/** As {@link #close(RunningCluster)}, for the link of a database. */
-public static void close(ContainerDatabase database) { keepDefectOf(database::close); }
+    /** As {@link #close(RunningCluster)}, for the link of a database. */
+    public static void close(ContainerDatabase database) {
+        keepDefectOf(database::close);
+    }
 
-private static void keepDefectOf(Runnable closing) { try { closing.run();
+    private static void keepDefectOf(Runnable closing) {
+        try {
+            closing.run();
         } catch (RuntimeException defect) {
             DEFECTS.add(defect);
         }
@@ -95,16 +101,22 @@ private static void keepDefectOf(Runnable closing) { try { closing.run();
     /** As {@link io.embeddedcluster.dropin.DropIn#world}. */
     public static World world() {
         List<RunningClusters.Member> members = new ArrayList<>();
-RunningClusters.all().stream().filter(member -> member.engine().isAutomatic()).forEach(link -> members.add(0, link));
-members.addAll(0, ALL.stream().map(entry -> new RunningClusters.Member(entry.getValue(), false)).toList());
-if (members.isEmpty()) {
+        RunningClusters.all().stream()
+                .filter(member -> member.engine().isAutomatic())
+                .forEach(link -> members.add(0, link));
+        members.addAll(
+                0,
+                ALL.stream()
+                        .map(entry -> new RunningClusters.Member(entry.getValue(), false))
+                        .toList());
+        if (members.isEmpty()) {
             throw new IllegalStateException(
                     "testkit-drop-in serves no cluster (expected: a running container of a broker, or @EmbeddedKafka, without "
                             + Settings.SWITCH_OFF + ")");
         }
         JoinedWorld world = JoinedWorld.ofUser(List.of(members.get(0).cluster()));
-members.forEach(world::join);
-world.members().forEach(member -> lend(member.cluster()));
+        members.forEach(world::join);
+        world.members().forEach(member -> lend(member.cluster()));
         Optional.ofNullable(LOANS.get()).ifPresent(loans -> loans.worlds.add(world));
         return world;
     }

@@ -25,9 +25,11 @@ public final class Settings {
     }
 
     /** {@return whether the database of a container gets a link} */
-public static boolean linksDatabases() { return PlatformFile.isOn(ConfigurationParameters.SQL_LINKS); }
+    public static boolean linksDatabases() {
+        return PlatformFile.isOn(ConfigurationParameters.SQL_LINKS);
+    }
 
-/** {@return the seed for a new cluster; 0 for any seed} */
+    /** {@return the seed for a new cluster; 0 for any seed} */
     public static long seed() {
         return UndeclaredRun.current()
                 .map(UndeclaredRun::seed)

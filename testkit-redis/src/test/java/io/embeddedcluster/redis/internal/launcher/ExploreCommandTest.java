@@ -164,8 +164,8 @@ class ExploreCommandTest {
                         "application-1 has failed",
                         "the process has ended with status 1",
                         "The end of the output of application-1:",
-                        "passed: kill-instance-after [1]")
-                .doesNotContain("kills and pauses of the application")
+                        "passed: kill-instance-after [1]",
+                        "Not tried at all: long faults and faults at a start, because the cases run in real time.")
                 .endsWith("Result: 1 find.\n");
     }
 

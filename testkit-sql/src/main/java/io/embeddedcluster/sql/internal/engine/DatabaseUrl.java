@@ -1,14 +1,14 @@
 package io.embeddedcluster.sql.internal.engine;
 
-import io.embeddedcluster.sql.internal.wire.Dialect;
-import io.embeddedcluster.sql.internal.memory.LinkedDriver;
 import io.embeddedcluster.internal.host.live.HostPort;
-import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.sql.internal.link.SqlNode;
+import io.embeddedcluster.sql.internal.memory.LinkedDriver;
+import io.embeddedcluster.sql.internal.wire.Dialect;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,12 +17,13 @@ import java.util.regex.Pattern;
 public final class DatabaseUrl {
 
     private static final Pattern FORM = Pattern.compile(
-            "(jdbc:(?:postgresql|mysql|mariadb|" + LinkedDriver.SCHEME + ")://|(?:postgres|postgresql|mysql|mariadb)://(?:[\\w.%-]+@)?)([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?([/?].*|)");
+            "(jdbc:(?:postgresql|mysql|mariadb|" + LinkedDriver.SCHEME
+                    + ")://|(?:postgres|postgresql|mysql|mariadb)://(?:[\\w.%-]+@)?)([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?([/?].*|)");
     private static final Pattern TLS =
             Pattern.compile("(?i)[?&](sslmode=(require|verify|trust)|(ssl|useSSL|requireSSL)(=true)?(&|$))");
 
     private final String start;
-private final Dialect dialect;
+    private final Dialect dialect;
     private final String address;
     private final String rest;
 
@@ -38,50 +39,63 @@ private final Dialect dialect;
                     "the URL of the database has an unknown form (expected: one host after jdbc:postgresql://, jdbc:mysql:// or jdbc:mariadb://, or a name after jdbc:h2:mem:; world.link passes the bytes of any other server)");
         }
         start = parts.group(1);
-dialect = switch (start.replaceFirst("^(jdbc:)?(\\w+).*", "$2")) {
-case "mysql", "mariadb" -> Dialect.MYSQL;
-case LinkedDriver.SCHEME -> Dialect.H2;
-default -> Dialect.POSTGRESQL;
-};
+        dialect = switch (start.replaceFirst("^(jdbc:)?(\\w+).*", "$2")) {
+            case "mysql", "mariadb" -> Dialect.MYSQL;
+            case LinkedDriver.SCHEME -> Dialect.H2;
+            default -> Dialect.POSTGRESQL;
+        };
         address = parts.group(2) + ":" + Objects.requireNonNullElse(parts.group(3), isMySql() ? "3306" : "5432");
         rest = parts.group(4);
     }
 
     /** {@return true also for MariaDB} */
     public boolean isMySql() {
-        return dialect() == Dialect.MYSQL; }
+        return dialect() == Dialect.MYSQL;
+    }
 
-/** {@return whether the constructor accepts a text} */
-public static boolean isOfOneServer(String url) { return FORM.matcher(url).matches(); }
+    /** {@return whether the constructor accepts a text} */
+    public static boolean isOfOneServer(String url) {
+        return FORM.matcher(url).matches();
+    }
 
-/** {@return the kind of the server} */
-public Dialect dialect() {
-return dialect;
-}
+    /** {@return the kind of the server} */
+    public Dialect dialect() {
+        return dialect;
+    }
 
-/** {@return the address as {@code host:port}} */
-public String address() { return address; }
+    /** {@return the address as {@code host:port}} */
+    public String address() {
+        return address;
+    }
 
-/** {@return whether the server runs on this machine} */
-public boolean isLocal() { return address.matches("(localhost|127\\.0\\.0\\.1|\\[::1]):\\d+"); }
+    /** {@return whether the server runs on this machine} */
+    public boolean isLocal() {
+        return address.matches("(localhost|127\\.0\\.0\\.1|\\[::1]):\\d+");
+    }
 
-/** {@return whether this URL leads to the port of an address of this machine} */
-public boolean leadsTo(String localAddress) { return isLocal() && HostPort.portOf(address) == HostPort.portOf(localAddress); }
+    /** {@return whether this URL leads to the port of an address of this machine} */
+    public boolean leadsTo(String localAddress) {
+        return isLocal() && HostPort.portOf(address) == HostPort.portOf(localAddress);
+    }
 
-/** {@return the name of the database} */
-public String database() { return URLDecoder.decode(rest.replaceAll("^/|\\?.*", ""), StandardCharsets.UTF_8); }
+    /** {@return the name of the database} */
+    public String database() {
+        return URLDecoder.decode(rest.replaceAll("^/|\\?.*", ""), StandardCharsets.UTF_8);
+    }
 
-/** {@return the URL of another database of the same server} */
-public DatabaseUrl withDatabase(String name) {
-return new DatabaseUrl(start + address + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8) + rest.replaceFirst("^[^?]*", ""));
-}
+    /** {@return the URL of another database of the same server} */
+    public DatabaseUrl withDatabase(String name) {
+        return new DatabaseUrl(start + address + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8)
+                + rest.replaceFirst("^[^?]*", ""));
+    }
 
     SqlNode.Server server() {
         InetSocketAddress resolved = Relay.resolveUpstream(address);
         return new SqlNode.Server(
                 resolved.getAddress().getHostAddress(),
                 resolved.getPort(),
-                dialect(), TLS.matcher(rest).find());
+                dialect(),
+                TLS.matcher(rest).find());
     }
 
     /** {@return the URL of the server itself} */
@@ -92,8 +106,8 @@ return new DatabaseUrl(start + address + "/" + URLEncoder.encode(name, StandardC
     /** {@return the URL with another address} Without TLS, the Java drivers need the public key of MySQL for a first login. */
     public String at(String otherAddress) {
         String key = "allowPublicKeyRetrieval";
-        boolean needsKey = isMySql() && start.startsWith("jdbc:") && !otherAddress.equals(address) && !rest.contains(key);
-        return start + otherAddress + rest
-                + (needsKey ? (rest.contains("?") ? "&" : "?") + key + "=true" : "");
+        boolean needsKey =
+                isMySql() && start.startsWith("jdbc:") && !otherAddress.equals(address) && !rest.contains(key);
+        return start + otherAddress + rest + (needsKey ? (rest.contains("?") ? "&" : "?") + key + "=true" : "");
     }
 }

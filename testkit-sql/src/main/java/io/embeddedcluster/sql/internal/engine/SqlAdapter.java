@@ -1,7 +1,5 @@
 package io.embeddedcluster.sql.internal.engine;
 
-import io.embeddedcluster.sql.internal.wire.Dialect;
-import io.embeddedcluster.sql.internal.memory.LinkedDriver;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
 
@@ -12,7 +10,9 @@ import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.sql.internal.link.SqlMoment;
+import io.embeddedcluster.sql.internal.memory.LinkedDriver;
 import io.embeddedcluster.sql.internal.text.Verb;
+import io.embeddedcluster.sql.internal.wire.Dialect;
 import io.embeddedcluster.sql.internal.wire.SqlError;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,28 +67,49 @@ final class SqlAdapter extends SystemAdapter {
                 "org.mariadb.",
                 "io.r2dbc.",
                 "com.zaxxer.hikari.",
-                "org.springframework.jdbc.", "org.springframework.orm.", "org.springframework.dao.", "org.springframework.transaction.", "org.hibernate.", "org.jooq.", "org.jdbi.", "org.h2.", LinkedDriver.class.getPackageName(), "java.sql."); }
+                "org.springframework.jdbc.",
+                "org.springframework.orm.",
+                "org.springframework.dao.",
+                "org.springframework.transaction.",
+                "org.hibernate.",
+                "org.jooq.",
+                "org.jdbi.",
+                "org.h2.",
+                LinkedDriver.class.getPackageName(),
+                "java.sql.");
+    }
 
-/** A repository of Spring Data is a proxy. */
-@Override
-public List<String> libraryPackages() {
-return Stream.concat(clientPackages().stream(), Stream.of("org.springframework.aop.framework.JdkDynamicAopProxy")).toList();
-}
+    /** A repository of Spring Data is a proxy. */
+    @Override
+    public List<String> libraryPackages() {
+        return Stream.concat(
+                        clientPackages().stream(), Stream.of("org.springframework.aop.framework.JdkDynamicAopProxy"))
+                .toList();
+    }
 
-@Override
-public boolean hasBlockingReads() { return true; }
+    @Override
+    public boolean hasBlockingReads() {
+        return true;
+    }
 
-@Override
-public Optional<String> adviceOnData() {
-return Optional.of("The testkit has not created the database behind " + node.name() + ", and so does not restore it. Empty its tables at the beginning of the test, or use Sql.postgres, or a container with testkit-drop-in.").filter(any -> !engine.database().isFresh());
-}
+    @Override
+    public Optional<String> adviceOnData() {
+        return Optional.of(
+                        "The testkit has not created the database behind " + node.name()
+                                + ", and so does not restore it. Empty its tables at the beginning of the test, or use Sql.postgres, or a container with testkit-drop-in.")
+                .filter(any -> !engine.database().isFresh());
+    }
 
-@Override
-public Optional<String> againstSkippedTime() {
-return engine.useOfClock().filter(any -> hasRealServer()).map(statement -> statement + " reads the clock of the database, which does not jump");
-}
+    @Override
+    public Optional<String> againstSkippedTime() {
+        return engine.useOfClock()
+                .filter(any -> hasRealServer())
+                .map(statement -> statement + " reads the clock of the database, which does not jump");
+    }
 
-private boolean hasRealServer() { return engine.url().dialect() != Dialect.H2; }
+    private boolean hasRealServer() {
+        return engine.url().dialect() != Dialect.H2;
+    }
 
     /** A fault before the COMMIT undoes a write, so its repetition doubles nothing. */
     @Override
@@ -128,14 +149,16 @@ private boolean hasRealServer() { return engine.url().dialect() != Dialect.H2; }
                                 "{node} could not serialize the transaction",
                                 SqlError.SERIALIZATION_FAILURE,
                                 any -> true),
-                        FaultType.before("end-session", 5, "{node} ended the session", WRITES::contains).onlyAt(any -> hasRealServer())
+                        FaultType.before("end-session", 5, "{node} ended the session", WRITES::contains)
+                                .onlyAt(any -> hasRealServer())
                                 .decides(new Verdict.AnswerWithError(SqlError.ENDED_SESSION.name())),
                         FaultType.after(
                                         "read-only",
                                         4,
                                         "a failover made the old connections to {node} read-only",
                                         WRITES::contains)
-                                .onlyAt(request -> hasRealServer() && SqlMoment.commits(request)).does(context -> engine.failOver()))
+                                .onlyAt(request -> hasRealServer() && SqlMoment.commits(request))
+                                .does(context -> engine.failOver()))
                 .map(fault -> fault.with(LEAVES_NO_TRACE))
                 .toList();
     }

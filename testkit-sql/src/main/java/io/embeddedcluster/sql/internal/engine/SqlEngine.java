@@ -1,8 +1,5 @@
 package io.embeddedcluster.sql.internal.engine;
 
-import io.embeddedcluster.sql.internal.wire.Dialect;
-import io.embeddedcluster.sql.internal.wire.CallProtocol;
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -21,16 +18,19 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.sql.internal.link.SqlNode;
+import io.embeddedcluster.sql.internal.wire.CallProtocol;
+import io.embeddedcluster.sql.internal.wire.Dialect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs one node that passes each connection on to a database. */
 public final class SqlEngine extends LiveEngine {
 
     private final Database database;
-private final boolean isAutomatic;
-private final AtomicBoolean hasFailedOver = new AtomicBoolean();
+    private final boolean isAutomatic;
+    private final AtomicBoolean hasFailedOver = new AtomicBoolean();
     private final PlainRecording recording;
     private final SqlHistory history;
     private final NodeSlot<SqlNode> slot;
@@ -41,12 +41,14 @@ private final AtomicBoolean hasFailedOver = new AtomicBoolean();
      *
      * @throws IllegalArgumentException if the host of the URL is unknown
      */
-    public SqlEngine(String name, Database database, boolean isAutomatic, long seed) { this(name, database, isAutomatic, database.login().url().server(), new LiveNodes(LiveNodes.seedFor(seed)));
+    public SqlEngine(String name, Database database, boolean isAutomatic, long seed) {
+        this(name, database, isAutomatic, database.login().url().server(), new LiveNodes(LiveNodes.seedFor(seed)));
     }
 
     private SqlEngine(String name, Database database, boolean isAutomatic, SqlNode.Server server, LiveNodes live) {
         super(live);
-        this.database = database; this.isAutomatic = isAutomatic;
+        this.database = database;
+        this.isAutomatic = isAutomatic;
         recording = new PlainRecording(journal()::tick);
         history = new SqlHistory(this, recording);
         slot = live.add(
@@ -74,25 +76,37 @@ private final AtomicBoolean hasFailedOver = new AtomicBoolean();
 
     /** {@return the URL of the server} */
     public DatabaseUrl url() {
-        return database.login().url(); }
+        return database.login().url();
+    }
 
-/** {@return the database behind the link} */
-public Database database() { return database; }
+    /** {@return the database behind the link} */
+    public Database database() {
+        return database;
+    }
 
-@Override
-public boolean isAutomatic() { return isAutomatic; }
+    @Override
+    public boolean isAutomatic() {
+        return isAutomatic;
+    }
 
     /** Makes the present connections read-only. */
     public void failOver() {
         requireOpen();
-if (url().dialect() == Dialect.H2) { throw CallProtocol.refusal(); }
-hasFailedOver.set(true);
-Optional<Integer> unusedCount = slot.ask("fail over", SqlNode::failOver); }
+        if (url().dialect() == Dialect.H2) {
+            throw CallProtocol.refusal();
+        }
+        hasFailedOver.set(true);
+        Optional<Integer> unusedCount = slot.ask("fail over", SqlNode::failOver);
+    }
 
-/** {@return whether connections have become read-only since the last call} */
-public boolean takeFailover() { return hasFailedOver.getAndSet(false); }
+    /** {@return whether connections have become read-only since the last call} */
+    public boolean takeFailover() {
+        return hasFailedOver.getAndSet(false);
+    }
 
-Optional<String> useOfClock() { return slot.ask("name a use of the clock", SqlNode::useOfClock).flatMap(name -> name); }
+    Optional<String> useOfClock() {
+        return slot.ask("name a use of the clock", SqlNode::useOfClock).flatMap(name -> name);
+    }
 
     boolean hasSeveralWriters() {
         return slot.ask("count its writers", SqlNode::hasSeveralWriters).orElse(false);

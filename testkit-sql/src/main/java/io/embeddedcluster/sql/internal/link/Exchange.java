@@ -1,9 +1,9 @@
 package io.embeddedcluster.sql.internal.link;
 
-import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.Protocol;
 import io.embeddedcluster.sql.internal.wire.Request;
@@ -43,7 +43,8 @@ public final class Exchange {
             return;
         }
         request.statements().stream().filter(SqlStatement::comparesClock).forEach(node::noteUseOfClock);
-if (moment.writes()) { node.noteWriter(connection.peer());
+        if (moment.writes()) {
+            node.noteWriter(connection.peer());
         }
         if (node.history.isOn()) {
             beginMicros = node.history.tick();
@@ -112,7 +113,7 @@ if (moment.writes()) { node.noteWriter(connection.peer());
         boolean hasActed = connection.transaction.hasActed(moment.statement());
         connection.transaction.answered(request);
         String rows = session.rowCount() == Session.SOME_ROWS ? "some" : Long.toString(session.rowCount());
-String detail = hasFailed
+        String detail = hasFailed
                 ? "error=" + session.sqlState()
                 : isRolledBack ? ROLLED_BACK : isCommit ? "result=committed" : "rows=" + rows;
         Runnable delivery = () -> {

@@ -1,10 +1,10 @@
 package io.embeddedcluster.sql.internal.link;
 
-import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.internal.passage.Passage;
 import io.embeddedcluster.internal.passage.WaitingBytes;
+import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import io.embeddedcluster.sql.internal.wire.MySqlProtocol;
 import io.embeddedcluster.sql.internal.wire.PostgresProtocol;
 import io.embeddedcluster.sql.internal.wire.Protocol;
@@ -68,10 +68,10 @@ final class SqlConnection {
         this.client = client;
         failoverCount = node.failoverCount();
         protocol = switch (node.server.dialect()) {
-case POSTGRESQL -> new PostgresProtocol(node.server.allowsTls(), client::send);
-case MYSQL -> new MySqlProtocol(node.server.allowsTls());
-case H2 -> new CallProtocol();
-};
+            case POSTGRESQL -> new PostgresProtocol(node.server.allowsTls(), client::send);
+            case MYSQL -> new MySqlProtocol(node.server.allowsTls());
+            case H2 -> new CallProtocol();
+        };
         transaction = new Transaction(node.host.name().value(), protocol.session());
     }
 

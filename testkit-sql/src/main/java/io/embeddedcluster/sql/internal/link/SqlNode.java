@@ -1,13 +1,13 @@
 package io.embeddedcluster.sql.internal.link;
 
-import io.embeddedcluster.sql.internal.wire.Dialect;
-import io.embeddedcluster.sql.internal.text.SqlStatement;
-import java.util.Optional;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.wire.Dialect;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,7 +21,7 @@ public final class SqlNode implements NodeProgram {
     private final SortedSet<String> unreadFeatures = new TreeSet<>();
     private final Set<String> firstWriters = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
-private int failoverCount;
+    private int failoverCount;
 
     /**
      * The database behind a link.
@@ -62,12 +62,16 @@ private int failoverCount;
         return List.copyOf(unreadFeatures);
     }
 
-    void noteUseOfClock(SqlStatement statement) { useOfClock = Optional.of(statement.words()); }
+    void noteUseOfClock(SqlStatement statement) {
+        useOfClock = Optional.of(statement.words());
+    }
 
-/** {@return the name of a statement that has selected its rows by the clock of the server} */
-public Optional<String> useOfClock() { return useOfClock; }
+    /** {@return the name of a statement that has selected its rows by the clock of the server} */
+    public Optional<String> useOfClock() {
+        return useOfClock;
+    }
 
-void noteWriter(String peer) {
+    void noteWriter(String peer) {
         if (!hasSeveralWriters()) {
             firstWriters.add(peer);
         }

@@ -1,13 +1,14 @@
 package io.embeddedcluster.sql.internal.memory;
 
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
-import java.io.DataInputStream;
-import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
-import java.sql.SQLNonTransientConnectionException;
 import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import org.jspecify.annotations.Nullable;
+
 /** The socket of one connection. As with a real driver, a call has no time limit unless the application sets a limit. Threading: any thread. */
 final class CallChannel {
     private final Socket socket = new Socket(java.net.Proxy.NO_PROXY);
@@ -40,7 +41,11 @@ final class CallChannel {
         return new SQLNonTransientConnectionException("the database is not reachable", sqlState, cause);
     }
 
-    boolean isClosed() { return socket.isClosed(); }
+    boolean isClosed() {
+        return socket.isClosed();
+    }
 
-    void close() { MemoryServer.closeQuietly(socket); }
+    void close() {
+        MemoryServer.closeQuietly(socket);
+    }
 }

@@ -1,15 +1,16 @@
 package io.embeddedcluster.sql.internal.memory;
 
-import java.sql.DriverManager;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
-import java.util.Objects;
+import java.lang.reflect.Method;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
-import java.lang.reflect.Method;
+
 /** A connection of H2 whose statements and commits pass a link. */
 final class LinkedConnection extends Wrapper<Connection> {
     private final CallChannel channel;
@@ -22,7 +23,11 @@ final class LinkedConnection extends Wrapper<Connection> {
 
     static Connection open(CallChannel channel, Properties login) throws SQLException {
         try {
-            Object target = channel.call(CallProtocol.LOGIN, "", millis(DriverManager.getLoginTimeout()), new PendingCall(opener -> opener.open(login), any -> 0));
+            Object target = channel.call(
+                    CallProtocol.LOGIN,
+                    "",
+                    millis(DriverManager.getLoginTimeout()),
+                    new PendingCall(opener -> opener.open(login), any -> 0));
             return new LinkedConnection((Connection) Objects.requireNonNull(target), channel).as(Connection.class);
         } catch (SQLException refused) {
             channel.close();
@@ -30,16 +35,24 @@ final class LinkedConnection extends Wrapper<Connection> {
         }
     }
 
-    private static int millis(int seconds) { return (int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(seconds)); }
+    private static int millis(int seconds) {
+        return (int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(seconds));
+    }
 
     @Override
-    @Nullable Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
+    @Nullable
+    Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
         PendingCall.Work work = opener -> pass(method, arguments);
         return switch (method.getName()) {
             case "commit" -> send("COMMIT", work, any -> 0);
             case "rollback" -> send(arguments.length == 0 ? "ROLLBACK" : "", work, any -> 0);
-            case "setAutoCommit" -> arguments[0].equals(true) && !target.getAutoCommit() ? send("COMMIT", work, any -> 0) : pass(method, arguments);
-            case "createStatement", "prepareStatement", "prepareCall" -> new LinkedStatement((Statement) Objects.requireNonNull(pass(method, arguments)), this, proxy, arguments).as(method.getReturnType());
+            case "setAutoCommit" ->
+                arguments[0].equals(true) && !target.getAutoCommit()
+                        ? send("COMMIT", work, any -> 0)
+                        : pass(method, arguments);
+            case "createStatement", "prepareStatement", "prepareCall" ->
+                new LinkedStatement((Statement) Objects.requireNonNull(pass(method, arguments)), this, proxy, arguments)
+                        .as(method.getReturnType());
             case "isValid" -> isValid((int) arguments[0], work);
             case "isClosed" -> channel.isClosed() || target.isClosed();
             case "getNetworkTimeout" -> limitMillis;
@@ -58,15 +71,19 @@ final class LinkedConnection extends Wrapper<Connection> {
 
     private boolean isValid(int limitSeconds, PendingCall.Work question) {
         try {
-            return Objects.equals(channel.call(type(), "", millis(limitSeconds), new PendingCall(question, any -> 0)), true);
+            return Objects.equals(
+                    channel.call(type(), "", millis(limitSeconds), new PendingCall(question, any -> 0)), true);
         } catch (SQLException isLost) {
             return false;
         }
     }
 
-    private char type() throws SQLException { return target.getAutoCommit() ? CallProtocol.AT_ONCE : CallProtocol.IN_TRANSACTION; }
+    private char type() throws SQLException {
+        return target.getAutoCommit() ? CallProtocol.AT_ONCE : CallProtocol.IN_TRANSACTION;
+    }
 
-    @Nullable Object send(String sql, PendingCall.Work work, PendingCall.Counter counter) throws SQLException {
+    @Nullable
+    Object send(String sql, PendingCall.Work work, PendingCall.Counter counter) throws SQLException {
         return channel.call(type(), sql, limitMillis, new PendingCall(work, counter));
     }
 }

@@ -1,16 +1,17 @@
 package io.embeddedcluster.sql.internal.memory;
 
-import java.sql.DriverManager;
-import java.util.regex.Pattern;
-import java.util.logging.Logger;
 import java.sql.Connection;
-import java.util.Properties;
 import java.sql.Driver;
-import java.util.regex.Matcher;
+import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
-import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Properties;
+import java.util.logging.Logger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** The driver for the URL of a link to H2. A pool can load it by its name. Threading: any thread. */
 public final class LinkedDriver implements Driver {
     /** The word after {@code jdbc:} in a URL. */
@@ -35,20 +36,32 @@ public final class LinkedDriver implements Driver {
     }
 
     @Override
-    public boolean acceptsURL(String url) { return URL.matcher(url).matches(); }
+    public boolean acceptsURL(String url) {
+        return URL.matcher(url).matches();
+    }
 
     @Override
-    public DriverPropertyInfo[] getPropertyInfo(String url, Properties login) { return new DriverPropertyInfo[0]; }
+    public DriverPropertyInfo[] getPropertyInfo(String url, Properties login) {
+        return new DriverPropertyInfo[0];
+    }
 
     @Override
-    public int getMajorVersion() { return 1; }
+    public int getMajorVersion() {
+        return 1;
+    }
 
     @Override
-    public int getMinorVersion() { return 0; }
+    public int getMinorVersion() {
+        return 0;
+    }
 
     @Override
-    public boolean jdbcCompliant() { return false; }
+    public boolean jdbcCompliant() {
+        return false;
+    }
 
     @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException { throw new SQLFeatureNotSupportedException("this driver has no log"); }
+    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+        throw new SQLFeatureNotSupportedException("this driver has no log");
+    }
 }

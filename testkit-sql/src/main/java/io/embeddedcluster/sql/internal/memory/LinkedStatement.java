@@ -1,17 +1,18 @@
 package io.embeddedcluster.sql.internal.memory;
 
-import java.sql.Statement;
-import java.util.stream.Stream;
-import java.util.stream.LongStream;
 import io.embeddedcluster.sql.internal.wire.Session;
-import java.util.stream.IntStream;
-import java.sql.ResultSet;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.sql.SQLException;
-import java.util.Optional;
-import java.util.ArrayList;
 import java.lang.reflect.Method;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A statement of H2 whose executions pass a link. */
 final class LinkedStatement extends Wrapper<Statement> {
     private final LinkedConnection connection;
@@ -28,20 +29,31 @@ final class LinkedStatement extends Wrapper<Statement> {
     }
 
     private static Optional<String> textIn(Object[] arguments) {
-        return Stream.of(arguments).limit(1).filter(String.class::isInstance).map(String.class::cast).findFirst();
+        return Stream.of(arguments)
+                .limit(1)
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .findFirst();
     }
 
     @Override
-    @Nullable Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
+    @Nullable
+    Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
         String name = method.getName();
-        if (name.equals("getConnection")) { return ownerProxy; }
-        String sql = name.startsWith("execute") ? textIn(arguments).or(() -> prepared).orElseGet(() -> String.join("\n;", batch)) : null;
+        if (name.equals("getConnection")) {
+            return ownerProxy;
+        }
+        String sql = name.startsWith("execute")
+                ? textIn(arguments).or(() -> prepared).orElseGet(() -> String.join("\n;", batch))
+                : null;
         if (name.equals("addBatch")) {
             textIn(arguments).ifPresent(batch::add);
         } else if (name.endsWith("Batch")) {
             batch.clear();
         }
-        return sql == null ? pass(method, arguments) : connection.send(sql, opener -> pass(method, arguments), this::rowCount);
+        return sql == null
+                ? pass(method, arguments)
+                : connection.send(sql, opener -> pass(method, arguments), this::rowCount);
     }
 
     private long rowCount(@Nullable Object result) throws SQLException {

@@ -1,25 +1,26 @@
 package io.embeddedcluster.sql.internal.memory;
 
-import java.net.InetAddress;
-import java.sql.DriverManager;
+import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
-import java.net.InetSocketAddress;
-import io.embeddedcluster.internal.host.live.HostPort;
-import java.util.regex.Pattern;
-import java.util.concurrent.ConcurrentHashMap;
-import java.net.ServerSocket;
-import java.sql.Connection;
 import java.io.BufferedInputStream;
-import java.net.Socket;
-import java.sql.Statement;
 import java.io.DataInputStream;
 import java.io.EOFException;
-import java.util.List;
-import io.embeddedcluster.internal.explore.RunData;
-import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Set;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
 /** Runs the calls that arrive for one database of H2. If a socket closes, its transaction is rolled back. Threading: one thread for each socket. */
 public final class MemoryServer implements AutoCloseable {
     private static final Pattern NAMED = Pattern.compile("(?s)jdbc:h2:mem:[^;]+.*");
@@ -30,6 +31,7 @@ public final class MemoryServer implements AutoCloseable {
     /** H2 forgets a database with its last connection, which a fault can close. */
     private final Connection keeper;
 
+    private final BooleanSupplier exists;
     private final boolean isNew;
     private final boolean isOfRun = RunData.isInRun();
     private final ServerSocket listener = new ServerSocket();
@@ -38,14 +40,17 @@ public final class MemoryServer implements AutoCloseable {
     /** Opens the database, and creates it if it does not exist. */
     public MemoryServer(String h2Url, String user, String password) throws SQLException, IOException {
         this.h2Url = h2Url;
-        isNew = !exists(h2Url.split(";", 2)[0], user, password);
+        exists = () -> exists(h2Url.split(";", 2)[0], user, password);
+        isNew = !exists.getAsBoolean();
         keeper = DriverManager.getConnection(h2Url, user, password);
         listener.bind(address(0));
         inThread(this::accept);
     }
 
     /** {@return whether a URL names a database of H2 in memory} */
-    public static boolean accepts(String url) { return NAMED.matcher(url).matches(); }
+    public static boolean accepts(String url) {
+        return NAMED.matcher(url).matches();
+    }
 
     private static boolean exists(String url, String user, String password) {
         try {
@@ -56,13 +61,19 @@ public final class MemoryServer implements AutoCloseable {
         }
     }
 
-    static InetSocketAddress address(int port) throws IOException { return new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], port); }
+    static InetSocketAddress address(int port) throws IOException {
+        return new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], port);
+    }
 
     /** {@return the URL at which the {@link LinkedDriver} reaches this server} */
-    public String url() throws SQLException { return LinkedDriver.register(listener.getLocalPort()); }
+    public String url() throws SQLException {
+        return LinkedDriver.register(listener.getLocalPort());
+    }
 
     /** {@return whether this server has created the database} */
-    public boolean isNew() { return isNew; }
+    public boolean isNew() {
+        return isNew;
+    }
 
     private static void inThread(Runnable work) {
         Thread thread = new Thread(work, "embedded-cluster-h2");
@@ -94,7 +105,8 @@ public final class MemoryServer implements AutoCloseable {
             socket.setTcpNoDelay(true);
             DataInputStream requests = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
             while (true) {
-                PendingCall call = PendingCall.take(CallProtocol.readNumber(requests)).orElseThrow(EOFException::new);
+                PendingCall call =
+                        PendingCall.take(CallProtocol.readNumber(requests)).orElseThrow(EOFException::new);
                 socket.getOutputStream().write(call.run(opener));
             }
         } catch (IOException hasEnded) {
@@ -126,9 +138,15 @@ public final class MemoryServer implements AutoCloseable {
         closeQuietly(listener);
         open.forEach(MemoryServer::closeQuietly);
         closeQuietly(() -> {
-            try (keeper; Statement statement = keeper.createStatement()) {
-                if (isNew && isOfRun) { statement.execute("SET DB_CLOSE_DELAY 0"); }
+            try (keeper;
+                    Statement statement = keeper.createStatement()) {
+                if (isNew && isOfRun) {
+                    statement.execute("SET DB_CLOSE_DELAY 0");
+                }
             }
         });
+        if (exists.getAsBoolean()) {
+            RunData.noteLeftovers();
+        }
     }
 }

@@ -1,14 +1,15 @@
 package io.embeddedcluster.sql.internal.memory;
 
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
-import java.util.concurrent.ConcurrentHashMap;
 import java.sql.Connection;
-import java.util.Properties;
+import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
-import java.util.Optional;
+
 /** A call of JDBC whose request is on its way to a {@link MemoryServer}. Threading: the caller, then the thread of the server, then the caller. */
 final class PendingCall implements AutoCloseable {
     private static final Map<Long, PendingCall> ALL = new ConcurrentHashMap<>();
@@ -21,7 +22,8 @@ final class PendingCall implements AutoCloseable {
 
     /** The work in H2. */
     interface Work {
-        @Nullable Object run(Opener opener) throws SQLException;
+        @Nullable
+        Object run(Opener opener) throws SQLException;
     }
 
     /** Says how many rows a result stands for. */
@@ -43,7 +45,9 @@ final class PendingCall implements AutoCloseable {
     }
 
     /** {@return the call; empty if its caller has given up} */
-    static Optional<PendingCall> take(long number) { return Optional.ofNullable(ALL.remove(number)); }
+    static Optional<PendingCall> take(long number) {
+        return Optional.ofNullable(ALL.remove(number));
+    }
 
     /** Does the work, and returns the answer for the link. */
     byte[] run(Opener opener) {
@@ -52,19 +56,27 @@ final class PendingCall implements AutoCloseable {
             return CallProtocol.message('R', counter.count(result), "");
         } catch (SQLException | RuntimeException problem) {
             failure = problem;
-            return CallProtocol.message('R', 0, problem instanceof SQLException known ? String.valueOf(known.getSQLState()) : "HY000");
+            return CallProtocol.message(
+                    'R', 0, problem instanceof SQLException known ? String.valueOf(known.getSQLState()) : "HY000");
         }
     }
 
     /** A failure gets the stack of the caller, as without the link. */
-    @Nullable Object result() throws SQLException {
+    @Nullable
+    Object result() throws SQLException {
         Exception problem = failure;
-        if (problem == null) { return result; }
+        if (problem == null) {
+            return result;
+        }
         problem.setStackTrace(Thread.currentThread().getStackTrace());
-        if (problem instanceof SQLException known) { throw known; }
+        if (problem instanceof SQLException known) {
+            throw known;
+        }
         throw (RuntimeException) problem;
     }
 
     @Override
-    public void close() { ALL.remove(number); }
+    public void close() {
+        ALL.remove(number);
+    }
 }

@@ -1,15 +1,18 @@
 package io.embeddedcluster.sql.internal.memory;
 
-import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.lang.reflect.InvocationHandler;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
 /** Stands in for one object of H2. */
 abstract class Wrapper<T> implements InvocationHandler {
     final T target;
 
-    Wrapper(T target) { this.target = target; }
+    Wrapper(T target) {
+        this.target = target;
+    }
 
     abstract @Nullable Object handle(Object proxy, Method method, Object[] arguments) throws SQLException;
 
@@ -33,7 +36,9 @@ abstract class Wrapper<T> implements InvocationHandler {
         try {
             return method.invoke(target, arguments);
         } catch (ReflectiveOperationException e) {
-            if (e.getCause() instanceof SQLException known) { throw known; }
+            if (e.getCause() instanceof SQLException known) {
+                throw known;
+            }
             throw e.getCause() instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
         }
     }

@@ -1,13 +1,14 @@
 package io.embeddedcluster.sql.internal.server;
 
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.io.File;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
 /**
  * The process that stops the servers of a JVM, and deletes their files, when this JVM has ended. It starts itself a second time, so it is no child of
  * this JVM: the children of a worker die with the worker, and keep its clock from jumping.
@@ -27,12 +28,17 @@ public final class JanitorMain {
             start(all.subList(1, all.size()));
         } else {
             // Ctrl-C reaches this process too, and does not end a hook.
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> clean(Long.parseLong(all.get(0)), new File(all.get(1)), all.subList(2, all.size()))));
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(
+                            () -> clean(Long.parseLong(all.get(0)), new File(all.get(1)), all.subList(2, all.size()))));
         }
     }
 
     private static Process start(List<String> command) throws IOException {
-        return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 
     private static void clean(long pid, File folder, List<String> stop) {
@@ -43,7 +49,9 @@ public final class JanitorMain {
             }
             for (File data : filesIn(folder)) {
                 if (new File(data, "postmaster.pid").exists()) {
-                    boolean unusedHasEnded = start(Stream.concat(stop.stream(), Stream.of(data.getPath())).toList()).waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+                    boolean unusedHasEnded = start(Stream.concat(stop.stream(), Stream.of(data.getPath()))
+                                    .toList())
+                            .waitFor(STOP_SECONDS, TimeUnit.SECONDS);
                 }
             }
         } catch (IOException | InterruptedException e) {
@@ -60,5 +68,7 @@ public final class JanitorMain {
         }
     }
 
-    private static List<File> filesIn(File folder) { return List.of(Objects.requireNonNullElse(folder.listFiles(), new File[0])); }
+    private static List<File> filesIn(File folder) {
+        return List.of(Objects.requireNonNullElse(folder.listFiles(), new File[0]));
+    }
 }

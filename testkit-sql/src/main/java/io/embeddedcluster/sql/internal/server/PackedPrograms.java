@@ -1,22 +1,23 @@
 package io.embeddedcluster.sql.internal.server;
 
-import org.apache.commons.compress.archivers.ArchiveInputStream;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.io.InputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import java.util.Objects;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import java.util.zip.CheckedInputStream;
-import java.nio.charset.StandardCharsets;
-import java.net.URL;
-import java.nio.file.LinkOption;
-import java.util.zip.CRC32;
-import java.util.Optional;
-import org.tukaani.xz.XZInputStream;
-import java.io.OutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import org.apache.commons.compress.archivers.ArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.tukaani.xz.XZInputStream;
+
 /** The programs of PostgreSQL in a jar of zonky. Unpacking takes seconds, so all JVMs of one user share the files, and leave them in the temporary folder. */
 final class PackedPrograms {
     private PackedPrograms() {}
@@ -25,10 +26,12 @@ final class PackedPrograms {
     static Optional<URL> find() {
         String os = System.getProperty("os.name");
         String system = os.startsWith("Windows") ? "windows" : os.startsWith("Mac") ? "darwin" : "linux";
-        String processor = System.getProperty("os.arch").replace("amd64", "x86_64").replace("aarch64", "arm_64");
+        String processor =
+                System.getProperty("os.arch").replace("amd64", "x86_64").replace("aarch64", "arm_64");
         String variant = Files.exists(Path.of("/etc/alpine-release")) ? "-alpine_linux" : "";
         return (system.equals("linux") ? Stream.of(processor) : Stream.of(processor, "x86_64"))
-                .flatMap(each -> Stream.ofNullable(PackedPrograms.class.getResource("/postgres-" + system + "-" + each + variant + ".txz")))
+                .flatMap(each -> Stream.ofNullable(
+                        PackedPrograms.class.getResource("/postgres-" + system + "-" + each + variant + ".txz")))
                 .findFirst();
     }
 
@@ -51,7 +54,10 @@ final class PackedPrograms {
             }
             return whole;
         } catch (LinkageError lacksLibrary) {
-            throw new IOException("its programs cannot be unpacked (expected: the dependencies of " + PostgresPrograms.DEPENDENCY + "): " + lacksLibrary, lacksLibrary);
+            throw new IOException(
+                    "its programs cannot be unpacked (expected: the dependencies of " + PostgresPrograms.DEPENDENCY
+                            + "): " + lacksLibrary,
+                    lacksLibrary);
         } finally {
             JanitorMain.delete(partial.toFile());
         }
@@ -65,7 +71,9 @@ final class PackedPrograms {
                 ArchiveInputStream<?> entries = in;
                 while (entries.getNextEntry() instanceof TarArchiveEntry entry) {
                     Path file = folder.resolve(entry.getName()).normalize();
-                    if (!file.startsWith(folder)) { throw new IOException(archive + " has the entry " + entry.getName()); }
+                    if (!file.startsWith(folder)) {
+                        throw new IOException(archive + " has the entry " + entry.getName());
+                    }
                     Files.createDirectories(Objects.requireNonNull(file.getParent()));
                     if (entry.isSymbolicLink()) {
                         Files.createSymbolicLink(file, Path.of(entry.getLinkName()));

@@ -1,23 +1,25 @@
 package io.embeddedcluster.sql.internal.server;
 
-import java.nio.file.Path;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.net.URL;
-import java.nio.file.LinkOption;
-import java.io.File;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.Objects;
 import io.embeddedcluster.internal.engine.process.ChildProcesses;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
+import io.embeddedcluster.internal.worker.SkippedTime;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** The programs of PostgreSQL, from the class path or else from the PATH, and the folder in which this JVM runs them. Threading: any thread. */
 public final class PostgresPrograms {
     /** This dependency has the programs, the libraries that unpack them, and the driver. */
@@ -33,27 +35,54 @@ public final class PostgresPrograms {
     private static @Nullable PostgresPrograms shared;
 
     private final Path bin;
-    private final Path folder = Files.createTempDirectory("embedded-cluster-postgres-").toAbsolutePath();
+    private final Path folder =
+            Files.createTempDirectory("embedded-cluster-postgres-").toAbsolutePath();
 
     /** PostgreSQL refuses to run as root, which is the usual user in CI. */
-    private final boolean isRoot = folder.getFileSystem().supportedFileAttributeViews().contains("unix") && Files.getAttribute(folder, "unix:uid").equals(0);
+    private final boolean isRoot =
+            folder.getFileSystem().supportedFileAttributeViews().contains("unix")
+                    && Files.getAttribute(folder, "unix:uid").equals(0);
 
     private PostgresPrograms(Path bin) throws IOException {
         this.bin = bin;
         boolean unusedHasModes = folder.toFile().setExecutable(true, !isRoot);
-        String classes = Path.of(URI.create(JanitorMain.class.getProtectionDomain().getCodeSource().getLocation().toString())).toString();
-        List<String> janitor = List.of(ChildProcesses.java(), "-Xmx16m", "-Xint", "-XX:+UseSerialGC", "-cp", classes, JanitorMain.class.getName());
-        execute(Stream.of(janitor, List.of(JanitorMain.DETACH), janitor, List.of(Long.toString(ProcessHandle.current().pid()), folder.toString()), command("pg_ctl", STOP)).flatMap(List::stream).toList());
+        String classes = Path.of(URI.create(JanitorMain.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toString()))
+                .toString();
+        List<String> janitor = List.of(
+                ChildProcesses.java(),
+                "-Xmx16m",
+                "-Xint",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classes,
+                JanitorMain.class.getName());
+        execute(Stream.of(
+                        janitor,
+                        List.of(JanitorMain.DETACH),
+                        janitor,
+                        List.of(Long.toString(ProcessHandle.current().pid()), folder.toString()),
+                        command("pg_ctl", STOP))
+                .flatMap(List::stream)
+                .toList());
     }
 
     /** {@return whether this machine or the class path has the programs} */
-    public static boolean exist() { return PackedPrograms.find().isPresent() || onPath().isPresent(); }
+    public static boolean exist() {
+        return PackedPrograms.find().isPresent() || onPath().isPresent();
+    }
 
     static synchronized PostgresPrograms get() throws IOException {
         if (shared == null) {
             Optional<URL> archive = PackedPrograms.find();
-            shared = new PostgresPrograms(archive.isPresent() ? PackedPrograms.unpack(archive.get()).resolve("bin")
-                    : onPath().orElseThrow(() -> new IOException("its programs are missing (expected: " + EXPECTED + ")")));
+            shared = new PostgresPrograms(
+                    archive.isPresent()
+                            ? PackedPrograms.unpack(archive.get()).resolve("bin")
+                            : onPath().orElseThrow(() ->
+                                    new IOException("its programs are missing (expected: " + EXPECTED + ")")));
         }
         return shared;
     }
@@ -66,7 +95,9 @@ public final class PostgresPrograms {
     }
 
     /** {@return a new folder that only the user of the server can read} */
-    Path newFolder() throws IOException { return handOver(Files.createTempDirectory(folder, "")); }
+    Path newFolder() throws IOException {
+        return handOver(Files.createTempDirectory(folder, ""));
+    }
 
     /** Gives a file to the user of the server. */
     Path handOver(Path file) throws IOException {
@@ -74,21 +105,29 @@ public final class PostgresPrograms {
     }
 
     private List<String> command(String program, List<String> arguments) {
-        List<String> command = new ArrayList<>(isRoot ? List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups") : List.of());
+        List<String> command = new ArrayList<>(
+                isRoot ? List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups") : List.of());
         command.add(bin.resolve(program).toString());
         command.addAll(arguments);
         return command;
     }
 
     /** @throws IOException with the output, if the program fails */
-    void run(String program, List<String> arguments) throws IOException { execute(command(program, arguments)); }
+    void run(String program, List<String> arguments) throws IOException {
+        execute(command(program, arguments));
+    }
 
-    void stop(Path data) throws IOException { run("pg_ctl", Stream.concat(STOP.stream(), Stream.of(data.toString())).toList()); }
+    void stop(Path data) throws IOException {
+        run("pg_ctl", Stream.concat(STOP.stream(), Stream.of(data.toString())).toList());
+    }
 
     /** The output goes to a file, because a server on Windows would keep a pipe open. */
     private void execute(List<String> command) throws IOException {
         Path output = Files.createTempFile(folder, "", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir"))).redirectErrorStream(true).redirectOutput(output.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(new File(System.getProperty("java.io.tmpdir")))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
         builder.environment().putAll(Map.of("LC_ALL", "C", "TZ", "UTC"));
         Process process = builder.start();
@@ -96,11 +135,15 @@ public final class PostgresPrograms {
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new IOException(command + " has not ended within " + LIMIT.toSeconds() + " s");
             }
-            if (process.exitValue() != 0) { throw new IOException(Files.readString(output, StandardCharsets.ISO_8859_1).strip()); }
+            if (process.exitValue() != 0) {
+                throw new IOException(
+                        Files.readString(output, StandardCharsets.ISO_8859_1).strip());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the thread was interrupted", e);
         } finally {
+            String unusedIsNoProcessOfTest = SkippedTime.takeObstacle();
             process.destroyForcibly();
             JanitorMain.delete(output.toFile());
         }

@@ -1,20 +1,21 @@
 package io.embeddedcluster.sql.internal.server;
 
-import java.util.HashMap;
-import java.util.stream.Stream;
+import io.embeddedcluster.internal.host.live.PortReservation;
+import io.embeddedcluster.internal.worker.SkippedTime;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Objects;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import io.embeddedcluster.internal.worker.SkippedTime;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.embeddedcluster.internal.host.live.PortReservation;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /** One real server on 127.0.0.1, with new files. It ends at the latest with this JVM. Threading: any thread but an event loop. */
 public final class PostgresServer implements AutoCloseable {
     /** The locale of the official image, and then the locales that sort by bytes. */
@@ -64,7 +65,9 @@ public final class PostgresServer implements AutoCloseable {
             try {
                 TEMPLATES.put(setup, initialize(programs, setup, locales.next()));
             } catch (IOException mayLackLocale) {
-                if (!locales.hasNext()) { throw mayLackLocale; }
+                if (!locales.hasNext()) {
+                    throw mayLackLocale;
+                }
             }
         }
         return Objects.requireNonNull(TEMPLATES.get(setup));
@@ -72,9 +75,22 @@ public final class PostgresServer implements AutoCloseable {
 
     private static Template initialize(PostgresPrograms programs, Setup setup, String locale) throws IOException {
         Path data = programs.newFolder().resolve("data");
-        List<String> options = new ArrayList<>(List.of("-D", data.toString(), "-U", setup.user(), "-E", "UTF8", "--locale=" + locale, "--lc-messages=C", "--no-sync", "--wal-segsize=1"));
+        List<String> options = new ArrayList<>(List.of(
+                "-D",
+                data.toString(),
+                "-U",
+                setup.user(),
+                "-E",
+                "UTF8",
+                "--locale=" + locale,
+                "--lc-messages=C",
+                "--no-sync",
+                "--wal-segsize=1"));
         if (!setup.password().isEmpty()) {
-            options.addAll(List.of("--auth=password", "--pwfile=" + programs.handOver(Files.writeString(data.resolveSibling("password"), setup.password()))));
+            options.addAll(List.of(
+                    "--auth=password",
+                    "--pwfile="
+                            + programs.handOver(Files.writeString(data.resolveSibling("password"), setup.password()))));
         }
         options.addAll(setup.options());
         programs.run("initdb", options);
@@ -89,24 +105,36 @@ public final class PostgresServer implements AutoCloseable {
             }
             List<String> lines = new ArrayList<>(List.of("fsync = off", "max_wal_size = 256MB"));
             lines.addAll(settings);
-            lines.addAll(List.of("listen_addresses = '127.0.0.1'", "port = " + port.address().getPort(), "unix_socket_directories = ''"));
+            lines.addAll(List.of(
+                    "listen_addresses = '127.0.0.1'",
+                    "port = " + port.address().getPort(),
+                    "unix_socket_directories = ''"));
             Files.write(data.resolve("postgresql.conf"), lines, StandardOpenOption.APPEND);
             programs.run("pg_ctl", List.of("start", "-w", "-D", data.toString(), "-l", log.toString()));
             SkippedTime.ownServer(port.address().getPort());
         } catch (IOException e) {
             port.close();
-            throw Files.exists(log) ? new IOException(Files.readString(log, StandardCharsets.ISO_8859_1).strip(), e) : e;
+            throw Files.exists(log)
+                    ? new IOException(
+                            Files.readString(log, StandardCharsets.ISO_8859_1).strip(), e)
+                    : e;
         }
     }
 
     /** {@return the address as {@code host:port}} */
-    public String address() { return "127.0.0.1:" + port.address().getPort(); }
+    public String address() {
+        return "127.0.0.1:" + port.address().getPort();
+    }
 
     /** {@return the major version, as in {@code 16}} */
-    public String version() { return template.version(); }
+    public String version() {
+        return template.version();
+    }
 
     /** {@return whether this machine lacks the locale of the official image} */
-    public boolean sortsByBytes() { return !template.locale().equals(LOCALES.get(0)); }
+    public boolean sortsByBytes() {
+        return !template.locale().equals(LOCALES.get(0));
+    }
 
     @Override
     public void close() {

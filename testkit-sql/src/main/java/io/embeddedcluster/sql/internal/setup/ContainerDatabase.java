@@ -1,20 +1,21 @@
 package io.embeddedcluster.sql.internal.setup;
 
-import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
-import io.embeddedcluster.internal.host.live.HostPort;
-import java.util.stream.IntStream;
-import io.embeddedcluster.internal.fault.RunningClusters;
-import java.util.Map;
-import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.internal.engine.NodeControl;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.List;
-import io.embeddedcluster.sql.internal.engine.SqlEngine;
 import io.embeddedcluster.internal.explore.RunData;
-import java.util.Optional;
-import io.embeddedcluster.sql.internal.engine.Database;
+import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.sql.internal.engine.Database;
+import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
+import io.embeddedcluster.sql.internal.engine.Login;
+import io.embeddedcluster.sql.internal.engine.SqlEngine;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.IntStream;
+
 /** The link in front of the database of one container. Threading: any thread but an event loop. */
 public final class ContainerDatabase implements AutoCloseable {
     private static final Map<String, ContainerDatabase> BY_NAME = new ConcurrentSkipListMap<>();
@@ -40,35 +41,57 @@ public final class ContainerDatabase implements AutoCloseable {
      * @param isOwn whether all data has come with this container, so that the testkit may change it
      * @param published the address that the test knows, if it is not the address of the link
      */
-    public static synchronized ContainerDatabase link(Login admin, boolean isOwn, Optional<String> published, long seed) {
-        String name = IntStream.iterate(1, number -> number + 1).mapToObj(number -> "sql-" + number).filter(free -> !BY_NAME.containsKey(free)).findFirst().orElseThrow();
-        ContainerDatabase made = new ContainerDatabase(name, new Database(admin, isOwn && admin.hasDriver(), () -> {}), published, seed);
-        if (isOwn) { SkippedTime.ownServer(HostPort.portOf(admin.url().address())); }
+    public static synchronized ContainerDatabase link(
+            Login admin, boolean isOwn, Optional<String> published, long seed) {
+        String name = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> "sql-" + number)
+                .filter(free -> !BY_NAME.containsKey(free))
+                .findFirst()
+                .orElseThrow();
+        ContainerDatabase made =
+                new ContainerDatabase(name, new Database(admin, isOwn && admin.hasDriver(), () -> {}), published, seed);
+        if (isOwn) {
+            SkippedTime.ownServer(HostPort.portOf(admin.url().address()));
+        }
         BY_NAME.put(name, made);
         RunningClusters.add(made.member());
         return made;
     }
 
     /** {@return the databases of all running containers} */
-    public static List<ContainerDatabase> all() { return List.copyOf(BY_NAME.values()); }
+    public static List<ContainerDatabase> all() {
+        return List.copyOf(BY_NAME.values());
+    }
 
-    static Optional<ContainerDatabase> behind(DatabaseUrl url) { return all().stream().filter(each -> url.leadsTo(each.published)).findFirst(); }
+    static Optional<ContainerDatabase> behind(DatabaseUrl url) {
+        return all().stream().filter(each -> url.leadsTo(each.published)).findFirst();
+    }
 
-    Database database() { return engine.database(); }
+    Database database() {
+        return engine.database();
+    }
 
     /** {@return the link, as a world can join it} */
-    public RunningClusters.Member member() { return new RunningClusters.Member(link, true); }
+    public RunningClusters.Member member() {
+        return new RunningClusters.Member(link, true);
+    }
 
     /** {@return the node of the link} */
-    public NodeControl node() { return engine.nodes().get(0); }
+    public NodeControl node() {
+        return engine.nodes().get(0);
+    }
 
     /** {@return the address of the link, as {@code host:port}} */
-    public String address() { return node().address(); }
+    public String address() {
+        return node().address();
+    }
 
     private Runnable save() {
         Runnable restore = database().isFresh() ? snapshots.save() : () -> {};
         return () -> {
-            if (engine.takeFailover()) { link.faults().outage().close(); }
+            if (engine.takeFailover()) {
+                link.faults().outage().close();
+            }
             engine.history().clear();
             restore.run();
         };

@@ -1,16 +1,17 @@
 package io.embeddedcluster.sql.internal.setup;
 
-import java.sql.Statement;
-import io.embeddedcluster.sql.internal.text.SqlStatement;
-import java.util.regex.Pattern;
-import java.sql.Connection;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.IntStream;
-import java.util.regex.Matcher;
 import io.embeddedcluster.sql.internal.engine.Login;
-import java.nio.ByteBuffer;
-import java.sql.SQLException;
 import io.embeddedcluster.sql.internal.text.SqlScanner;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
 /** Runs scripts on PostgreSQL as psql does: one statement at a time, until the first error. Of psql's own commands, it knows the change of the database. */
 public final class Scripts {
     private static final Pattern CONNECT = Pattern.compile("(?m)^[ \\t]*\\\\c(?:onnect)? +\"?([\\w-]+)\"?;?[ \\t]*$");
@@ -22,22 +23,31 @@ public final class Scripts {
     /** @throws IllegalArgumentException if the driver is missing, or if a statement fails */
     public static void run(Login login, String script) {
         if (!login.hasDriver()) {
-            throw new IllegalArgumentException("PostgreSQL without its JDBC driver (expected: the test dependency org.postgresql:postgresql)");
+            throw new IllegalArgumentException(
+                    "PostgreSQL without its JDBC driver (expected: the test dependency org.postgresql:postgresql)");
         }
         Matcher change = CONNECT.matcher(script);
         boolean hasChange = change.find();
         runInOneDatabase(login, hasChange ? script.substring(0, change.start()) : script);
-        if (hasChange) { run(login.to(change.group(1)), script.substring(change.end())); }
+        if (hasChange) {
+            run(login.to(change.group(1)), script.substring(change.end()));
+        }
     }
 
     private static void runInOneDatabase(Login login, String script) {
         byte[] bytes = WITHOUT_EFFECT.matcher(script).replaceAll("").getBytes(StandardCharsets.UTF_8);
-        int[] begins = IntStream.concat(new SqlScanner(false, false).scan(ByteBuffer.wrap(bytes)).stream().mapToInt(SqlStatement::beginIndex), IntStream.of(bytes.length)).toArray();
-        try (Connection connection = login.open(); Statement statement = connection.createStatement()) {
+        int[] begins = IntStream.concat(
+                        new SqlScanner(false, false)
+                                .scan(ByteBuffer.wrap(bytes)).stream().mapToInt(SqlStatement::beginIndex),
+                        IntStream.of(bytes.length))
+                .toArray();
+        try (Connection connection = login.open();
+                Statement statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, LIMIT_MILLIS);
             statement.setEscapeProcessing(false);
             for (int index = 1; index < begins.length; index++) {
-                statement.execute(new String(bytes, begins[index - 1], begins[index] - begins[index - 1], StandardCharsets.UTF_8));
+                statement.execute(new String(
+                        bytes, begins[index - 1], begins[index] - begins[index - 1], StandardCharsets.UTF_8));
             }
         } catch (SQLException e) {
             throw new IllegalArgumentException("a script that fails with " + Login.withoutUrl(e), e);

@@ -1,24 +1,25 @@
 package io.embeddedcluster.sql.internal.setup;
 
-import java.sql.Statement;
-import java.sql.PreparedStatement;
-import java.util.stream.Stream;
-import io.embeddedcluster.internal.junit.ConfigurationParameters;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.util.TreeMap;
-import java.util.Map;
-import io.embeddedcluster.sql.internal.engine.Login;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
-import io.embeddedcluster.internal.explore.RunData;
-import java.util.ArrayList;
-import java.util.Set;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
+import io.embeddedcluster.sql.internal.engine.Login;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Saves the rows and counters of one server in memory. To restore them, it removes the newer objects, and rewrites the tables that have changed.
  * A copy of a template would end the connections of a static pool, and takes longer.
@@ -55,7 +56,9 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
             Snapshot ofMain = read(main);
             Map<String, Snapshot> ofOthers = new LinkedHashMap<>();
             for (String name : list(main, catalog.otherDatabases())) {
-                try (Connection other = open(admin.to(name))) { ofOthers.put(name, read(other)); }
+                try (Connection other = open(admin.to(name))) {
+                    ofOthers.put(name, read(other));
+                }
             }
             return () -> restore(ofMain, ofOthers);
         } catch (SQLException e) {
@@ -69,7 +72,9 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
             endTransactions(main);
             write(main, ofMain);
             for (String name : list(main, catalog.otherDatabases())) {
-                try (Connection other = open(admin.to(name))) { write(other, Objects.requireNonNull(ofOthers.get(name))); }
+                try (Connection other = open(admin.to(name))) {
+                    write(other, Objects.requireNonNull(ofOthers.get(name)));
+                }
             }
         } catch (SQLException e) {
             throw failure("restored", e);
@@ -77,7 +82,11 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
     }
 
     private static EngineException failure(String step, SQLException cause) {
-        return new EngineException("the database of the container cannot be " + step + ": " + Login.withoutUrl(cause) + " (expected: a container that ends with its class, or -D" + ConfigurationParameters.SQL_LINKS + "=false)", cause);
+        return new EngineException(
+                "the database of the container cannot be " + step + ": " + Login.withoutUrl(cause)
+                        + " (expected: a container that ends with its class, or -D" + ConfigurationParameters.SQL_LINKS
+                        + "=false)",
+                cause);
     }
 
     private Connection connection() throws SQLException {
@@ -104,7 +113,9 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
         List<String> readers = list(connection, catalog.readers());
         long charCount = 0;
         try (Statement statement = connection.createStatement()) {
-            for (boolean hasMore = !readers.isEmpty() && statement.execute(String.join(";", readers)); hasMore; hasMore = statement.getMoreResults()) {
+            for (boolean hasMore = !readers.isEmpty() && statement.execute(String.join(";", readers));
+                    hasMore;
+                    hasMore = statement.getMoreResults()) {
                 ResultSet row = statement.getResultSet();
                 String script = row.next() ? row.getString(2) : null;
                 if (script == null || charCount + script.length() > MOST_CHARS) {
@@ -123,20 +134,27 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
             try {
                 execute(connection, ending);
             } catch (SQLException mayHaveEnded) {
-                if (mayHaveEnded.getErrorCode() != UNKNOWN_THREAD_OF_MYSQL) { throw mayHaveEnded; }
+                if (mayHaveEnded.getErrorCode() != UNKNOWN_THREAD_OF_MYSQL) {
+                    throw mayHaveEnded;
+                }
             }
         }
     }
 
     private void write(Connection connection, Snapshot saved) throws SQLException {
         for (String removal : list(connection, catalog.removals())) {
-            if (!saved.removals().contains(removal)) { execute(connection, removal); }
+            if (!saved.removals().contains(removal)) {
+                execute(connection, removal);
+            }
         }
         for (int round = 0; round < (admin.url().isMySql() ? MOST_ROUNDS : 1); round++) {
             String changes = contents(connection).entrySet().stream()
-                    .flatMap(present -> Stream.ofNullable(saved.contents().get(present.getKey())).filter(old -> !old.equals(present.getValue())))
+                    .flatMap(present -> Stream.ofNullable(saved.contents().get(present.getKey()))
+                            .filter(old -> !old.equals(present.getValue())))
                     .collect(Collectors.joining(";"));
-            if (changes.isEmpty()) { return; }
+            if (changes.isEmpty()) {
+                return;
+            }
             execute(connection, changes);
         }
     }
@@ -150,9 +168,12 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
 
     /** The server keeps the plan of a prepared statement. */
     private static List<String> list(Connection connection, String query) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(query); ResultSet rows = statement.executeQuery()) {
+        try (PreparedStatement statement = connection.prepareStatement(query);
+                ResultSet rows = statement.executeQuery()) {
             List<String> values = new ArrayList<>();
-            while (rows.next()) { values.add(rows.getString(1)); }
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
             return values;
         }
     }
@@ -160,7 +181,9 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
     @Override
     public void close() {
         try {
-            if (kept != null) { kept.close(); }
+            if (kept != null) {
+                kept.close();
+            }
         } catch (SQLException hasEnded) {
             // The container has stopped.
         }

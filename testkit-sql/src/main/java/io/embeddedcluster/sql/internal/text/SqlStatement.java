@@ -9,7 +9,13 @@ package io.embeddedcluster.sql.internal.text;
  * @param comparesClock whether a condition reads the clock of the server
  * @param beginIndex the index of the first byte of the statement in its request
  */
-public record SqlStatement(Verb verb, String target, boolean waitsForRows, boolean maySetIsolation, boolean comparesClock, int beginIndex) {
+public record SqlStatement(
+        Verb verb,
+        String target,
+        boolean waitsForRows,
+        boolean maySetIsolation,
+        boolean comparesClock,
+        int beginIndex) {
 
     /** {@return a statement that has no text} */
     public static SqlStatement of(Verb verb) {

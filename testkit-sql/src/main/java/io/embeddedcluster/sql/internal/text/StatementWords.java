@@ -27,8 +27,16 @@ record StatementWords(List<Token> tokens) {
             "(");
     private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE");
     private static final Set<String> QUERIES = Set.of("SELECT", "WITH", "VALUES");
-    private static final Set<String> CLOCKS = Set.of("NOW", "CURRENT_TIMESTAMP", "LOCALTIMESTAMP", "CLOCK_TIMESTAMP", "STATEMENT_TIMESTAMP", "TRANSACTION_TIMESTAMP", "UTC_TIMESTAMP", "SYSDATE");
-private static final Pattern CATALOG = Pattern.compile("PG_.*|(INFORMATION|PERFORMANCE)_SCHEMA|MYSQL|DUAL");
+    private static final Set<String> CLOCKS = Set.of(
+            "NOW",
+            "CURRENT_TIMESTAMP",
+            "LOCALTIMESTAMP",
+            "CLOCK_TIMESTAMP",
+            "STATEMENT_TIMESTAMP",
+            "TRANSACTION_TIMESTAMP",
+            "UTC_TIMESTAMP",
+            "SYSDATE");
+    private static final Pattern CATALOG = Pattern.compile("PG_.*|(INFORMATION|PERFORMANCE)_SCHEMA|MYSQL|DUAL");
     private static final SqlStatement OTHER = SqlStatement.of(Verb.OTHER);
 
     SqlStatement read() {
@@ -39,8 +47,9 @@ private static final Pattern CATALOG = Pattern.compile("PG_.*|(INFORMATION|PERFO
                 || key(0).equals("DISCARD")
                 || has("ISOLATION")
                 || has("SET_CONFIG");
-        boolean comparesClock = tokens.subList(find("WHERE"), tokens.size()).stream().anyMatch(token -> CLOCKS.contains(token.key()));
-return new SqlStatement(found.verb(), found.target(), found.waitsForRows(), maySetIsolation, comparesClock, 0);
+        boolean comparesClock =
+                tokens.subList(find("WHERE"), tokens.size()).stream().anyMatch(token -> CLOCKS.contains(token.key()));
+        return new SqlStatement(found.verb(), found.target(), found.waitsForRows(), maySetIsolation, comparesClock, 0);
     }
 
     private SqlStatement from(int index) {
@@ -78,7 +87,9 @@ return new SqlStatement(found.verb(), found.target(), found.waitsForRows(), mayS
                 verb,
                 name(tableAfter(verbIndex)),
                 locksRows && !key(find("SKIP") + 1).equals("LOCKED") && !has("NOWAIT"),
-                false, false, 0);
+                false,
+                false,
+                0);
     }
 
     /** {@code EXTRACT(day FROM placed)} names no table, so each bracket remembers whether it has a query. */

@@ -1,15 +1,16 @@
 package io.embeddedcluster.sql.internal.wire;
 
-import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.internal.passage.WaitingBytes;
-import java.nio.charset.StandardCharsets;
+import io.embeddedcluster.sql.internal.text.SqlScanner;
+import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
 import java.io.DataInputStream;
-import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.embeddedcluster.sql.internal.text.SqlScanner;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The testkit's own protocol for a database without a socket. A request names a call of JDBC, and has its text. Values and rows stay in the JVM.
  * The messages have the frames of PostgreSQL.
@@ -32,7 +33,11 @@ public final class CallProtocol implements Protocol {
     public static byte[] message(char type, long number, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         ByteBuffer message = ByteBuffer.allocate(PostgresMessages.HEAD_BYTES + Long.BYTES + bytes.length);
-        return message.put((byte) type).putInt(message.remaining()).putLong(number).put(bytes).array();
+        return message.put((byte) type)
+                .putInt(message.remaining())
+                .putLong(number)
+                .put(bytes)
+                .array();
     }
 
     /** Waits for one whole {@link #message}, and returns its number. */
@@ -49,24 +54,36 @@ public final class CallProtocol implements Protocol {
     }
 
     @Override
-    public Session session() { return session; }
+    public Session session() {
+        return session;
+    }
 
     @Override
     public @Nullable Request nextRequest(WaitingBytes ofClient) {
         ByteBuffer message = PostgresMessages.take(ofClient);
-        if (message == null) { return null; }
+        if (message == null) {
+            return null;
+        }
         session.isInTransaction = message.get(0) == IN_TRANSACTION;
-        return message.get(0) == LOGIN ? Request.of(message, Verb.LOGIN) : new Request(message, scanner.scan(textOf(message)));
+        return message.get(0) == LOGIN
+                ? Request.of(message, Verb.LOGIN)
+                : new Request(message, scanner.scan(textOf(message)));
     }
 
     @Override
-    public boolean wantsParts() { return false; }
+    public boolean wantsParts() {
+        return false;
+    }
 
     @Override
-    public @Nullable ByteBuffer nextPart(WaitingBytes ofClient) { return null; }
+    public @Nullable ByteBuffer nextPart(WaitingBytes ofClient) {
+        return null;
+    }
 
     @Override
-    public void expectAnswer(ByteBuffer request) { isAnswered = false; }
+    public void expectAnswer(ByteBuffer request) {
+        isAnswered = false;
+    }
 
     @Override
     public @Nullable ByteBuffer nextMessage(WaitingBytes ofServer) {
@@ -80,25 +97,38 @@ public final class CallProtocol implements Protocol {
     }
 
     @Override
-    public boolean isAnswered() { return isAnswered; }
+    public boolean isAnswered() {
+        return isAnswered;
+    }
 
     @Override
-    public boolean isUnasked(ByteBuffer message) { return false; }
+    public boolean isUnasked(ByteBuffer message) {
+        return false;
+    }
 
     @Override
-    public Optional<ByteBuffer> question() { return Optional.empty(); }
+    public Optional<ByteBuffer> question() {
+        return Optional.empty();
+    }
 
     @Override
-    public boolean canFail(Request request, SqlStatement statement, SqlError error) { return false; }
+    public boolean canFail(Request request, SqlStatement statement, SqlError error) {
+        return false;
+    }
 
     @Override
-    public Detour fail(Request request, SqlStatement statement, SqlError error) { throw refusal(); }
+    public Detour fail(Request request, SqlStatement statement, SqlError error) {
+        throw refusal();
+    }
 
     @Override
-    public ByteBuffer makeReadOnly() { throw refusal(); }
+    public ByteBuffer makeReadOnly() {
+        throw refusal();
+    }
 
     /** {@return the exception for a fault that needs a real server} */
     public static IllegalArgumentException refusal() {
-        return new IllegalArgumentException("an error of the server with H2, whose state afterwards is not the state of production (expected: a lost request or answer, or a real PostgreSQL or MySQL)");
+        return new IllegalArgumentException(
+                "an error of the server with H2, whose state afterwards is not the state of production (expected: a lost request or answer, or a real PostgreSQL or MySQL)");
     }
 }

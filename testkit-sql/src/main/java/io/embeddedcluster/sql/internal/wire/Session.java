@@ -2,9 +2,8 @@ package io.embeddedcluster.sql.internal.wire;
 
 /** The state of one connection, as the answers of the server show it. */
 public final class Session {
-/** The {@link #rowCount} of a request with at least one row, if the number is not known. */
-public static final long SOME_ROWS = -1;
-
+    /** The {@link #rowCount} of a request with at least one row, if the number is not known. */
+    public static final long SOME_ROWS = -1;
 
     boolean isLoggedIn;
     boolean isInTransaction;

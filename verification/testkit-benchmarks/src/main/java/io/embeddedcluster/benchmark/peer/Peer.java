@@ -32,7 +32,8 @@ public enum Peer {
     CLASSIC("testkit, ActiveMQ Classic", "testkit-jms", Size.CLASSIC),
     CLASSIC_ALONE("ActiveMQ Classic alone", "activemq", Size.CLASSIC),
     ROCKETMQ("testkit, 1 + 1", "testkit-rocketmq", Size.ROCKETMQ),
-    ROCKETMQ_PROCESSES("RocketMQ 5.5 in 2 processes", "rocketmq", Size.ROCKETMQ);
+    ROCKETMQ_PROCESSES("RocketMQ 5.5 in 2 processes", "rocketmq", Size.ROCKETMQ),
+    POSTGRES("testkit, 3 + 3 and PostgreSQL", "testkit-sql", Size.DATABASE);
 
     /** The commit of {@link #RELEASE}. */
     public static final String RELEASE_COMMIT = "9808890d";
@@ -44,7 +45,8 @@ public enum Peer {
         REDIS,
         AMQP,
         JMS,
-        ROCKETMQ
+        ROCKETMQ,
+        SQL
     }
 
     /** The kind and the number of servers. */
@@ -59,7 +61,8 @@ public enum Peer {
         ONE_NODE(Protocol.AMQP),
         ARTEMIS(Protocol.JMS),
         CLASSIC(Protocol.JMS),
-        ROCKETMQ(Protocol.ROCKETMQ);
+        ROCKETMQ(Protocol.ROCKETMQ),
+        DATABASE(Protocol.SQL);
 
         private final Protocol protocol;
 
@@ -144,7 +147,7 @@ public enum Peer {
     /** Starts new servers in this JVM, and returns when they serve clients. */
     public Servers start() throws Exception {
         return switch (this) {
-            case TESTKIT -> Testkit.start("embedded", 3, 3);
+            case TESTKIT, POSTGRES -> Testkit.start("embedded", 3, 3);
             case RELEASE -> throw new UnsupportedOperationException(this + " starts only in a JUnit test");
             case KAFKA -> KafkaTestKit.start(3, 3);
             case PROCESSES -> Testkit.start("kafka", 3, 3);

@@ -54,6 +54,8 @@ public enum Row {
     MILLION_CLASSIC,
     MILLION_QUORUM,
     SENDS,
+    SQL_ROUND_TRIP,
+    SQL_RESTORE,
     FAILOVER_OF_1000,
     PARTITIONS_10000;
 
@@ -78,6 +80,9 @@ public enum Row {
         if (peer == Peer.PROCESSES) {
             return this == START;
         }
+        if (peer == Peer.POSTGRES) {
+            return this == SQL_ROUND_TRIP || this == SQL_RESTORE;
+        }
         Size size = peer.size();
         if (size == Size.ROCKETMQ && this != FLOOR) {
             return this == FIRST_MESSAGE || this == SENDS;
@@ -87,7 +92,7 @@ public enum Row {
             case FLOOR ->
                 List.of(Peer.TESTKIT, Peer.QUORUM, Peer.REDIS_ONE, Peer.ROCKETMQ)
                         .contains(peer);
-            case FIRST_MESSAGE, SENDS, EMBEDDED_KAFKA_SUITE -> false;
+            case FIRST_MESSAGE, SENDS, SQL_ROUND_TRIP, SQL_RESTORE, EMBEDDED_KAFKA_SUITE -> false;
             case FIRST_START -> size.protocol() == Peer.Protocol.JMS;
             case CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
             // With JMS, these rows would take two minutes to measure the same broker twice.
@@ -163,6 +168,8 @@ public enum Row {
             case FIRST_MESSAGE -> new FirstMessage();
             case FLOOR -> new Floor();
             case SENDS -> new Sends();
+            case SQL_ROUND_TRIP -> new SqlRoundTrip();
+            case SQL_RESTORE -> new SqlRestore();
             case PROGRAM -> new ProgramStart();
             case START -> new StartAndClose();
             case FAILOVER -> new Failover();
