@@ -104,11 +104,10 @@ final class JunitWorkers implements Workers {
     private CompletableFuture<Outcome> begin(WorkerCommand command, Execute order, CountDownLatch meeting) {
         CompletableFuture<Outcome> end;
         try {
-            WorkerJvm warm = idle.stream()
-                    .filter(each -> each.command().equals(command) && idle.remove(each))
-                    .findFirst()
-                    .orElse(null);
-            WorkerJvm worker = warm == null ? WorkerPool.SHARED.take(command) : warm;
+            Optional<WorkerJvm> warm =
+                    idle.stream().filter(each -> each.command().equals(command)).findFirst();
+            WorkerJvm worker =
+                    warm.isPresent() && idle.remove(warm.get()) ? warm.get() : WorkerPool.SHARED.take(command);
             busy.add(worker);
             end = CompletableFuture.supplyAsync(() -> execute(worker, order, meeting), work -> {
                 Thread thread = new Thread(work, "embedded-cluster-run");
