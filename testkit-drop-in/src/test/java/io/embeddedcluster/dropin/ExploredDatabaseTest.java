@@ -58,7 +58,9 @@ class ExploredDatabaseTest {
         Build build = Build.withSwitch(TwinTestCase.class, ALL_BUT_LOSSES);
 
         assertThat(build.failures).isEmpty();
-        assertThat(build.summary()).containsPattern("passed: .*lose-answer").doesNotContain("The cases run");
+        assertThat(build.summary())
+                .containsPattern("passed: .*lose-answer")
+                .doesNotContain("The cases run", ", INSERT into shipments was handled", "UPDATE shipments");
     }
 
     @AfterAll
@@ -107,6 +109,7 @@ class ExploredDatabaseTest {
             Supplier<List<String>> items =
                     () -> new JdbcTemplate(pool).queryForList("select item from shipments order by id", String.class);
             assertThat(items.get()).containsExactly("sample");
+            new JdbcTemplate(pool).update("update shipments set id = 0");
             Stream.of("coat", "hat").forEach(order -> shop.send("orders", order).join());
             await().atMost(Duration.ofSeconds(30)).until(() -> items.get().contains("hat"));
             assertThat(items.get()).containsExactly("sample", "coat", "hat");

@@ -9,6 +9,7 @@ import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,19 @@ class ExploredContextStartTest {
     @SpringBootTest(classes = Shipper.class, properties = "loud=true")
     static class LoudTestCase extends Shipping {}
 
-    @SpringBootTest(classes = Shipper.class, properties = "loud=false")
+    /** Computes for longer than the outage, as a cold JVM does. */
+    static class SlowBean {
+        SlowBean() {
+            long endNanos = System.nanoTime() + Duration.ofSeconds(6).toNanos();
+            while (System.nanoTime() - endNanos < 0) {
+                Thread.onSpinWait();
+            }
+        }
+    }
+
+    @SpringBootTest(
+            classes = {SlowBean.class, Shipper.class},
+            properties = "loud=false")
     @TestPropertySource(properties = "embeddedcluster.fault-at-start=outage at START, call 1")
     @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
     @DirtiesContext

@@ -3,6 +3,8 @@ package io.embeddedcluster.sql;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.Login;
+import io.embeddedcluster.sql.internal.engine.OwnConnection;
+import io.embeddedcluster.sql.internal.engine.SqlEngine;
 import io.embeddedcluster.sql.internal.text.SqlScanner;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
@@ -22,18 +24,19 @@ public final class Rows {
     private static final int QUERY_SECONDS = 30;
 
     private final JoinedWorld world;
-    private final Login login;
+    private final SqlEngine engine;
     private final String query;
     private final String table;
 
-    Rows(JoinedWorld world, Login login, String query) {
-        List<SqlStatement> statements =
-                new SqlScanner(login.url().isMySql(), login.url().isMySql()).scan(StandardCharsets.UTF_8.encode(query));
+    Rows(JoinedWorld world, SqlEngine engine, String query) {
+        List<SqlStatement> statements = new SqlScanner(
+                        engine.url().isMySql(), engine.url().isMySql())
+                .scan(StandardCharsets.UTF_8.encode(query));
         if (statements.size() != 1 || statements.get(0).verb() != Verb.SELECT) {
             throw new IllegalArgumentException("query: \"" + query + "\" (expected: one SELECT from a table)");
         }
         this.world = world;
-        this.login = login;
+        this.engine = engine;
         this.query = query;
         table = statements.get(0).target();
         world.timeline().start();
@@ -46,16 +49,22 @@ public final class Rows {
      * @throws ClusterStateException if the query fails, or takes more than 30 s
      */
     public List<String> values() {
-        try (Connection connection = login.open();
-                Statement statement = connection.createStatement()) {
-            connection.setAutoCommit(false);
-            connection.setReadOnly(true);
-            statement.setQueryTimeout(QUERY_SECONDS);
-            try (ResultSet rows = statement.executeQuery(query)) {
-                return values(rows);
-            }
+        try {
+            return read(engine.reader());
         } catch (SQLException failure) {
             throw new EngineException("the rows of " + table + " cannot be read: " + Login.withoutUrl(failure));
+        }
+    }
+
+    private List<String> read(OwnConnection reader) throws SQLException {
+        synchronized (reader) {
+            Connection connection = reader.get();
+            try (Statement statement = connection.createStatement()) {
+                statement.setQueryTimeout(QUERY_SECONDS);
+                return values(statement.executeQuery(query));
+            } finally {
+                connection.rollback();
+            }
         }
     }
 

@@ -43,7 +43,7 @@ public final class SqlLink {
      * @throws IllegalArgumentException if the text is not one SELECT from a table
      */
     public Rows rows(String query) {
-        return new Rows(world, engine.database().login(), query);
+        return new Rows(world, engine, query);
     }
 
     @Override

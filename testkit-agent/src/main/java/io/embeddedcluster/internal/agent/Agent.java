@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Installs the agent, and takes the orders of the worker, which calls these methods by reflection. Threading: any thread. */
@@ -103,5 +104,16 @@ public final class Agent {
     /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
     public static void ownServer(int port) {
         Endpoint.OWN_SERVERS.add(port);
+    }
+
+    /**
+     * Lets the clock jump as soon as an {@link #ownServer} has answered a link.
+     *
+     * @param expectsBytes must not wait or throw
+     * @return a function that forgets the link
+     */
+    public static Runnable followAnswers(int port, BooleanSupplier expectsBytes) {
+        Endpoint.READERS.put(expectsBytes, port);
+        return () -> Endpoint.READERS.remove(expectsBytes);
     }
 }

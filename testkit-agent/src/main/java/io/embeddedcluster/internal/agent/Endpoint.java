@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ final class Endpoint {
 
     /** The ports of the servers in other processes that no other JVM uses. */
     static final Set<Integer> OWN_SERVERS = ConcurrentHashMap.newKeySet();
+
+    /** For each link that reads the answers of its server: whether more bytes can come, and the port of this server. */
+    static final Map<BooleanSupplier, Integer> READERS = new ConcurrentHashMap<>();
 
     private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
 
@@ -106,11 +110,22 @@ final class Endpoint {
         for (Endpoint end : OPEN.values()) {
             if (end.peer == null
                     && ((end.isAnswerDue && !end.isRefused())
-                            || nowNanos - end.lastReadRealNanos < REST_OF_ANSWER_NANOS)) {
+                            || (nowNanos - end.lastReadRealNanos < REST_OF_ANSWER_NANOS && !end.hasWholeAnswer()))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private int serverPort() {
+        return Short.toUnsignedInt((short) ports);
+    }
+
+    /** All other clients of an own server wait in a blocking read, which stops the clock by itself. */
+    private boolean hasWholeAnswer() {
+        return OWN_SERVERS.contains(serverPort())
+                && READERS.containsValue(serverPort())
+                && READERS.keySet().stream().noneMatch(BooleanSupplier::getAsBoolean);
     }
 
     /** The JDK closes the socket of a selector only at the next selection, and a client can sleep before this selection. */
@@ -154,8 +169,7 @@ final class Endpoint {
             if (open.peer == null) {
                 open.lastReadRealNanos = System.nanoTime();
                 open.isAnswerDue = false;
-                HAS_USED_OTHER_PROCESS.compareAndSet(
-                        false, open.isClient && !OWN_SERVERS.contains(Short.toUnsignedInt((short) open.ports)));
+                HAS_USED_OTHER_PROCESS.compareAndSet(false, open.isClient && !OWN_SERVERS.contains(open.serverPort()));
             }
         }
     }

@@ -146,6 +146,11 @@ public class SystemAdapter {
 
     /** {@return whether a repetition of a request certainly leaves the same data} Threading: any thread. */
     public boolean isIdempotent(EdgeRequest request) {
+        return awaitsCommit(request);
+    }
+
+    /** {@return whether a write counts only after a commit, so that its repetition doubles nothing} Threading: any thread. */
+    public boolean awaitsCommit(EdgeRequest request) {
         return false;
     }
 
@@ -229,8 +234,8 @@ public class SystemAdapter {
         return Optional.empty();
     }
 
-    /** {@return whether each client waits for its answer, so that the stack of the test shows the test's own reads} Threading: any thread. */
-    public boolean hasBlockingReads() {
+    /** {@return whether each client waits for its answer, so that the stack of the test shows the test's own calls} Threading: any thread. */
+    public boolean hasBlockingCalls() {
         return false;
     }
 

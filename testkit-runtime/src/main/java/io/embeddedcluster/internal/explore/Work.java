@@ -30,7 +30,7 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
      * The steps of one kind.
      *
      * @param isWork as in {@link StepLog.Kind}, like the moment
-     * @param isExact false if the number depends on how a client batches its messages
+     * @param isExact false if the number depends on how a client batches its messages, or on its rollbacks
      */
     record Steps(String moment, Form form, int count, RequestRole role, boolean isWork, boolean isExact)
             implements Serializable {
@@ -69,7 +69,13 @@ record Work(Map<String, Steps> steps, Map<String, MessageCounts> messages) imple
             if (count > 0) {
                 steps.put(
                         kind.name(),
-                        new Steps(kind.moment(), kind.form(), count, kind.role(), kind.isWork(), !isBatched));
+                        new Steps(
+                                kind.moment(),
+                                kind.form(),
+                                count,
+                                kind.role(),
+                                kind.isWork(),
+                                !isBatched && !kind.awaitsCommit()));
             }
         }
         return new Work(steps, messages);

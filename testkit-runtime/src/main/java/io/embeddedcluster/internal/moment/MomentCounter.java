@@ -75,7 +75,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final Set<String> readByTest = new HashSet<>();
 
     private final Set<String> startsOfTest = new HashSet<>();
-    private final ReadsOfTest readsOfTest = new ReadsOfTest();
+    private final CallsOfTest callsOfTest;
     private final Successors successors = new Successors();
     private final TestStack test = new TestStack();
     private final Set<String> lists = new LinkedHashSet<>();
@@ -86,6 +86,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private MomentCounter(Moments moments) {
         this.moments = moments;
+        this.callsOfTest = new CallsOfTest(moments.testCode());
         this.sendLog = new SendLog(moments);
         this.wrongAddresses = new WrongAddresses(moments);
     }
@@ -112,7 +113,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         }
         wrongAddresses.add(occurrence);
         countAllNames(occurrence, sendLog.add(occurrence));
-        readsOfTest.add(occurrence);
+        callsOfTest.add(occurrence);
         successors.add(occurrence);
         if (occurrence.isEffect()) {
             note(lists, occurrence);
@@ -311,7 +312,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 first.widestName(),
                 first.subjects().stream().map(first::nameForAnyClient).toList(),
                 isOfApplication,
-                isReadingOfTest(first) || readsOfTest.have(first));
+                isReadingOfTest(first) || callsOfTest.have(first));
     }
 
     /** Without servers, the other end of a client can be an instance that listens. */

@@ -107,7 +107,7 @@ public record MomentCounts(
      * One moment, with the other names of its first occurrence.
      *
      * @param isOfApplication false if the client belongs to the test
-     * @param isReadingOfTest whether the test itself reads the queue
+     * @param isReadingOfTest whether the test itself reads the queue, or makes the statement
      */
     public record Count(
             Moment moment,

@@ -78,6 +78,7 @@ public final class Moments implements AutoCloseable {
     private final AtomicLong longestGapNanos = new AtomicLong();
     private final AtomicLong progressCount = new AtomicLong();
     private volatile long progressNanos = System.nanoTime();
+    private volatile Optional<TestStack> starterOfContext = Optional.empty();
     private volatile boolean hasEffects;
     private volatile Optional<Occurrence> lastReceipt = Optional.empty();
     private Optional<Runnable> effectWatch = Optional.empty();
@@ -208,8 +209,14 @@ public final class Moments implements AutoCloseable {
 
     /** An instance or an application context is about to start on this thread. */
     public void announceStart(Optional<Instance> instance) {
+        starterOfContext = instance.isEmpty() ? Optional.of(new TestStack()) : Optional.empty();
         EdgeRequest none = new EdgeRequest(FaultType.START, "", "", 0, new TreeSet<>(), false);
         show(new Occurrence(members().get(0), "", none, RequestRole.STARTS, FaultType.Side.BEFORE, instance));
+    }
+
+    /** {@return whether a thread is busy with the start of an application context} */
+    boolean isContextLoading() {
+        return starterOfContext.filter(TestStack::loadsContext).isPresent();
     }
 
     /** {@return the classes that wait on the present thread; empty if the wait belongs to a client or to the application, and not to a test} */

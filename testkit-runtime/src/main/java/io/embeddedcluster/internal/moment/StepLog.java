@@ -67,6 +67,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
             ClusterParts member,
             RequestRole role,
             boolean isWork,
+            boolean awaitsCommit,
             int count,
             List<Long> firstNanos,
             long lastNanos) {
@@ -229,6 +230,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                 tally.first.member(),
                 tally.first.role(),
                 tally.isWork,
+                tally.first.member().adapter().awaitsCommit(tally.first.request()),
                 tally.count,
                 List.copyOf(tally.firstNanos),
                 tally.lastNanos);

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.internal.engine.Polling;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -102,6 +103,14 @@ public final class TestStack {
     boolean waits() {
         return test.getState() != Thread.State.RUNNABLE
                 || Stream.of(test.getStackTrace()).limit(1).anyMatch(StackTraceElement::isNativeMethod);
+    }
+
+    /** {@return whether the thread starts an application context, and waits neither for a time, nor for a thread, nor for a socket} */
+    boolean loadsContext() {
+        List<StackTraceElement> stack = List.of(test.getStackTrace());
+        return EnumSet.of(Thread.State.RUNNABLE, Thread.State.BLOCKED).contains(test.getState())
+                && stack.stream().anyMatch(frame -> isIn(OF_CONTEXT, frame))
+                && !isIn(List.of("sun.nio.ch."), stack.get(0));
     }
 
     /** As {@link #callsFromItsClass}, but only in the test's thread. */

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 record WorldOutages(Moments moments) {
 
     private static final Duration SHORT = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+    private static final int WAITING_LOOKS = 16;
+    private static final int MOST_LOOKS = 400;
 
     /** {@return the faults at an effect, and at the start of an application} */
     Stream<FaultType> withoutRequest() {
@@ -66,10 +69,25 @@ record WorldOutages(Moments moments) {
         return FaultType.before(
                         name,
                         rank,
-                        "the application could reach no server for " + words,
+                        "the application could reach no server for at least " + words,
                         FaultType.anyOf(FaultType.START))
                 .with(SUITS_START)
-                .does(context -> context.keep(refusals(context), length));
+                .does(context -> refuseStart(context, length));
+    }
+
+    /** A cold context can load classes for many seconds before its first client connects. This time must not use the outage up. */
+    private void refuseStart(FaultContext context, Duration length) {
+        List<Fault> refusals = refusals(context);
+        try {
+            context.release();
+            for (int count = 0, waitCount = 0; count < MOST_LOOKS && waitCount < WAITING_LOOKS; count++) {
+                context.sleep(BETWEEN_LOOKS);
+                waitCount += moments.isContextLoading() ? 0 : 1;
+            }
+            context.sleep(length.minus(BETWEEN_LOOKS.multipliedBy(WAITING_LOOKS)));
+        } finally {
+            refusals.forEach(Fault::close);
+        }
     }
 
     /** An instance has its own ports, so the clients of the test keep their connections. */

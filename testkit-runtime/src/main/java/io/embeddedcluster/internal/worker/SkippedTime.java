@@ -117,6 +117,18 @@ public final class SkippedTime {
         call("ownServer", port);
     }
 
+    /**
+     * Lets the clock jump as soon as an {@link #ownServer} has answered a link.
+     *
+     * @param expectsBytes must not wait or throw
+     * @return a function that forgets the link
+     */
+    public static Runnable followAnswers(int port, BooleanSupplier expectsBytes) {
+        return call("followAnswers", port, expectsBytes)
+                .map(Runnable.class::cast)
+                .orElse(() -> {});
+    }
+
     private static Optional<Object> call(String name, Object... arguments) {
         return AGENT.map(agent -> {
             try {

@@ -4,6 +4,7 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRAC
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -14,6 +15,7 @@ import io.embeddedcluster.sql.internal.memory.LinkedDriver;
 import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.Dialect;
 import io.embeddedcluster.sql.internal.wire.SqlError;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ final class SqlAdapter extends SystemAdapter {
             .filter(verb -> verb.writes() || verb == Verb.COMMIT)
             .map(Verb::name)
             .collect(Collectors.toUnmodifiableSet());
+
+    private static final Duration NEXT_WRITE_LIMIT = Duration.ofSeconds(10);
 
     private final SqlEngine engine;
     private final ClusterNode node;
@@ -88,7 +92,7 @@ final class SqlAdapter extends SystemAdapter {
     }
 
     @Override
-    public boolean hasBlockingReads() {
+    public boolean hasBlockingCalls() {
         return true;
     }
 
@@ -111,10 +115,9 @@ final class SqlAdapter extends SystemAdapter {
         return engine.url().dialect() != Dialect.H2;
     }
 
-    /** A fault before the COMMIT undoes a write, so its repetition doubles nothing. */
     @Override
-    public boolean isIdempotent(EdgeRequest request) {
-        return !SqlMoment.commits(request);
+    public boolean awaitsCommit(EdgeRequest request) {
+        return WRITES.contains(request.api()) && !SqlMoment.commits(request);
     }
 
     @Override
@@ -158,9 +161,17 @@ final class SqlAdapter extends SystemAdapter {
                                         "a failover made the old connections to {node} read-only",
                                         WRITES::contains)
                                 .onlyAt(request -> hasRealServer() && SqlMoment.commits(request))
-                                .does(context -> engine.failOver()))
+                                .does(this::failOver))
                 .map(fault -> fault.with(LEAVES_NO_TRACE))
                 .toList();
+    }
+
+    /** A failover proves nothing unless an old connection writes again. */
+    private void failOver(FaultContext context) {
+        engine.failOver();
+        context.release();
+        context.await(NEXT_WRITE_LIMIT, engine::hasRefusedWrite);
+        context.reportTarget(engine.hasRefusedWrite());
     }
 
     /** A conflict needs a second writer. */

@@ -16,6 +16,7 @@ import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.sql.internal.link.SqlNode;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
@@ -23,6 +24,7 @@ import io.embeddedcluster.sql.internal.wire.Dialect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs one node that passes each connection on to a database. */
@@ -31,6 +33,8 @@ public final class SqlEngine extends LiveEngine {
     private final Database database;
     private final boolean isAutomatic;
     private final AtomicBoolean hasFailedOver = new AtomicBoolean();
+    private final OwnConnection reader;
+    private final Runnable endOfFollowing;
     private final PlainRecording recording;
     private final SqlHistory history;
     private final NodeSlot<SqlNode> slot;
@@ -49,13 +53,19 @@ public final class SqlEngine extends LiveEngine {
         super(live);
         this.database = database;
         this.isAutomatic = isAutomatic;
+        reader = new OwnConnection(database.login(), connection -> {
+            connection.setAutoCommit(false);
+            connection.setReadOnly(true);
+        });
+        Set<Object> expecting = ConcurrentHashMap.newKeySet();
+        endOfFollowing = SkippedTime.followAnswers(server.port(), () -> !expecting.isEmpty());
         recording = new PlainRecording(journal()::tick);
         history = new SqlHistory(this, recording);
         slot = live.add(
                 new NodeName(name),
                 0,
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new SqlNode(host, server, recording));
+                host -> new SqlNode(host, server, recording, expecting));
         node = new SlotControl(1, slot);
         slot.start();
         live.markUp();
@@ -77,6 +87,12 @@ public final class SqlEngine extends LiveEngine {
     /** {@return the URL of the server} */
     public DatabaseUrl url() {
         return database.login().url();
+    }
+
+    /** {@return a read-only connection that no fault reaches} Hold its lock until the end of each transaction. */
+    public OwnConnection reader() {
+        requireOpen();
+        return reader;
     }
 
     /** {@return the database behind the link} */
@@ -106,6 +122,10 @@ public final class SqlEngine extends LiveEngine {
 
     Optional<String> useOfClock() {
         return slot.ask("name a use of the clock", SqlNode::useOfClock).flatMap(name -> name);
+    }
+
+    boolean hasRefusedWrite() {
+        return slot.ask("look for a refused write", SqlNode::hasRefusedWrite).orElse(false);
     }
 
     boolean hasSeveralWriters() {
@@ -157,6 +177,11 @@ public final class SqlEngine extends LiveEngine {
 
     @Override
     protected void closeNodes() {
-        Closings.runAll(List.of(super::closeNodes, recording::close, isClosed() ? () -> {} : database.closing()));
+        Closings.runAll(List.of(
+                super::closeNodes,
+                recording::close,
+                endOfFollowing,
+                reader::close,
+                isClosed() ? () -> {} : database.closing()));
     }
 }

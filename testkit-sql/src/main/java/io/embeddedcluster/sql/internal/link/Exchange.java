@@ -110,6 +110,9 @@ public final class Exchange {
         boolean isRolledBack =
                 isCommit && isTransactionLost && request.statements().size() == 1;
         boolean hasFailed = !session.sqlState().isEmpty();
+        if (hasFailed && connection.isOlderThanFailover()) {
+            node.noteRefusedWrite();
+        }
         boolean hasActed = connection.transaction.hasActed(moment.statement());
         connection.transaction.answered(request);
         String rows = session.rowCount() == Session.SOME_ROWS ? "some" : Long.toString(session.rowCount());

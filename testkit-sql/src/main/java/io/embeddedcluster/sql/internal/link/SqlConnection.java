@@ -57,6 +57,7 @@ final class SqlConnection {
     private @Nullable Runnable whenAnswered;
 
     private boolean isAnswerHidden;
+    private boolean getsNotifications;
     private boolean hasClientLeft;
     private boolean hasServerLeft;
     private boolean isLingering;
@@ -138,6 +139,11 @@ final class SqlConnection {
             case CONNECTING, HOLDS, ENDED -> {}
         }
         passEnds();
+        if (mode != Mode.ENDED && (whenAnswered != null || getsNotifications || mode == Mode.PASSES_BYTES)) {
+            node.expecting.add(this);
+        } else {
+            node.expecting.remove(this);
+        }
         if (mode != Mode.ENDED && mode != Mode.CONNECTING) {
             boolean isBusy = mode == Mode.HOLDS || (whenAnswered != null && !protocol.wantsParts());
             client.reading(server().isWritable() && !(isBusy && ofClient.sizeBytes() > MOST_WAITING_BYTES));
@@ -182,6 +188,7 @@ final class SqlConnection {
         ByteBuffer message = read(protocol::nextMessage, ofServer);
         if (message != null && (!isAnswerHidden || protocol.isUnasked(message))) {
             forClient.add(message);
+            getsNotifications |= next == null && protocol.session().isLoggedIn();
         }
         return message != null || mode != Mode.READS;
     }

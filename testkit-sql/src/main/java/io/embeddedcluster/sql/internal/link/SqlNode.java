@@ -18,9 +18,14 @@ public final class SqlNode implements NodeProgram {
     final Host host;
     final Server server;
     final PlainRecording history;
+
+    /** The connections to which the server can send bytes at any moment. Another thread looks at this set. */
+    final Set<Object> expecting;
+
     private final SortedSet<String> unreadFeatures = new TreeSet<>();
     private final Set<String> firstWriters = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
+    private boolean hasRefusedWrite;
     private int failoverCount;
 
     /**
@@ -31,7 +36,8 @@ public final class SqlNode implements NodeProgram {
     public record Server(String address, int port, Dialect dialect, boolean allowsTls) {}
 
     /** Makes a node that does not listen yet. */
-    public SqlNode(Host host, Server server, PlainRecording history) {
+    public SqlNode(Host host, Server server, PlainRecording history, Set<Object> expecting) {
+        this.expecting = expecting;
         this.host = host;
         this.server = server;
         this.history = history;
@@ -45,7 +51,17 @@ public final class SqlNode implements NodeProgram {
     /** Makes the present connections read-only, and returns how often this has happened. */
     public int failOver() {
         host.journal().record("connections-read-only", "reason=failover");
+        hasRefusedWrite = false;
         return ++failoverCount;
+    }
+
+    void noteRefusedWrite() {
+        hasRefusedWrite = true;
+    }
+
+    /** {@return whether an old connection has got an error since the last failover} */
+    public boolean hasRefusedWrite() {
+        return hasRefusedWrite;
     }
 
     int failoverCount() {

@@ -21,7 +21,11 @@ public final class JanitorMain {
 
     private JanitorMain() {}
 
-    /** @param arguments {@link #DETACH} and a command; or else the id of the JVM, its folder, and a command that stops the server of a data folder */
+    /**
+     * Starts itself again, or waits for the end of the JVM.
+     *
+     * @param arguments {@link #DETACH} and a command; or else the id of the JVM, its folder, and a command that stops the server of a data folder
+     */
     public static void main(String[] arguments) throws IOException {
         List<String> all = List.of(arguments);
         if (all.get(0).equals(DETACH)) {

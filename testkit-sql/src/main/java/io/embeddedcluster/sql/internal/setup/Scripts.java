@@ -20,7 +20,11 @@ public final class Scripts {
 
     private Scripts() {}
 
-    /** @throws IllegalArgumentException if the driver is missing, or if a statement fails */
+    /**
+     * Runs one script.
+     *
+     * @throws IllegalArgumentException if the driver is missing, or if a statement fails
+     */
     public static void run(Login login, String script) {
         if (!login.hasDriver()) {
             throw new IllegalArgumentException(

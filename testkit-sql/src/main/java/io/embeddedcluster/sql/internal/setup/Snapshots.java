@@ -4,13 +4,14 @@ import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.sql.internal.engine.Login;
+import io.embeddedcluster.sql.internal.engine.OwnConnection;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the rows and counters of one server in memory. To restore them, it removes the newer objects, and rewrites the tables that have changed.
@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Snapshots implements RunData.Store, AutoCloseable {
     private static final int MOST_CHARS = 64 << 20;
-    private static final int LIMIT_MILLIS = 120_000;
 
     /** MySQL cannot switch a trigger off, so the rows of one table can change another table again. */
     private static final int MOST_ROUNDS = 4;
@@ -38,8 +37,11 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
     private final Login admin;
     private final Catalog catalog;
 
-    /** A new connection reads the catalog much more slowly. */
-    private @Nullable Connection kept;
+    private final OwnConnection main;
+
+    private interface Step {
+        void run(String database, Connection connection) throws SQLException;
+    }
 
     private record Snapshot(Set<String> removals, Map<String, String> contents) {}
 
@@ -47,37 +49,28 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
     public Snapshots(Login admin) {
         this.admin = admin;
         catalog = admin.url().isMySql() ? Catalog.MYSQL : Catalog.POSTGRESQL;
+        main = connectionOf(admin);
     }
 
     @Override
     public Runnable save() {
-        try {
-            Connection main = connection();
-            Snapshot ofMain = read(main);
-            Map<String, Snapshot> ofOthers = new LinkedHashMap<>();
-            for (String name : list(main, catalog.otherDatabases())) {
-                try (Connection other = open(admin.to(name))) {
-                    ofOthers.put(name, read(other));
-                }
-            }
-            return () -> restore(ofMain, ofOthers);
-        } catch (SQLException e) {
-            throw failure("saved", e);
-        }
+        Map<String, Snapshot> saved = new HashMap<>();
+        inEachDatabase("saved", (name, connection) -> saved.put(name, read(connection)));
+        return () -> inEachDatabase(
+                "restored", (name, connection) -> write(connection, Objects.requireNonNull(saved.get(name))));
     }
 
-    private void restore(Snapshot ofMain, Map<String, Snapshot> ofOthers) {
+    /** The main database is the first, so a restore drops the newer databases before it lists the others. */
+    private void inEachDatabase(String step, Step work) {
         try {
-            Connection main = connection();
-            endTransactions(main);
-            write(main, ofMain);
-            for (String name : list(main, catalog.otherDatabases())) {
-                try (Connection other = open(admin.to(name))) {
-                    write(other, Objects.requireNonNull(ofOthers.get(name)));
+            work.run("", main.get());
+            for (String name : list(main.get(), catalog.otherDatabases())) {
+                try (OwnConnection other = connectionOf(admin.to(name))) {
+                    work.run(name, other.get());
                 }
             }
         } catch (SQLException e) {
-            throw failure("restored", e);
+            throw failure(step, e);
         }
     }
 
@@ -89,19 +82,8 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
                 cause);
     }
 
-    private Connection connection() throws SQLException {
-        if (kept == null || !kept.isValid(0)) {
-            close();
-            kept = open(admin);
-        }
-        return kept;
-    }
-
-    private Connection open(Login login) throws SQLException {
-        Connection connection = login.open();
-        connection.setNetworkTimeout(Runnable::run, LIMIT_MILLIS);
-        execute(connection, catalog.session());
-        return connection;
+    private OwnConnection connectionOf(Login login) {
+        return new OwnConnection(login, connection -> execute(connection, catalog.session()));
     }
 
     private Snapshot read(Connection connection) throws SQLException {
@@ -142,6 +124,7 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
     }
 
     private void write(Connection connection, Snapshot saved) throws SQLException {
+        endTransactions(connection);
         for (String removal : list(connection, catalog.removals())) {
             if (!saved.removals().contains(removal)) {
                 execute(connection, removal);
@@ -180,12 +163,6 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            if (kept != null) {
-                kept.close();
-            }
-        } catch (SQLException hasEnded) {
-            // The container has stopped.
-        }
+        main.close();
     }
 }
