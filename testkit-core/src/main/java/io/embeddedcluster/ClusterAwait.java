@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.Durations;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.world.Await;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -120,7 +121,7 @@ public final class ClusterAwait implements Await {
         if (!isTrue) {
             String shown = state.get();
             throw new TestkitException(
-                    "waited " + Durations.words(timeout) + " until " + what + ", in vain\n" + shown
+                    "waited " + DurationText.of(timeout) + " until " + what + ", in vain\n" + shown
                             + (shown.isEmpty() ? "" : "\n") + cluster.describe(),
                     new DeadlineException());
         }

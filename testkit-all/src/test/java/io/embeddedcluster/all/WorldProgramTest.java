@@ -119,4 +119,15 @@ class WorldProgramTest {
                 .contains("kafka", "redis", "jms", "zeromq");
         assertThat(result.status()).isEqualTo(2);
     }
+
+    @Test
+    void unknownSystemGetsNoWrongGuess() throws Exception {
+        Result result = run("start activemq");
+
+        assertThat(result.lines().get(0))
+                .startsWith("system: activemq (expected: ")
+                .contains("jms has ActiveMQ", "--sql");
+        assertThat(result.lines()).noneMatch(line -> line.contains("Did you mean"));
+        assertThat(result.status()).isEqualTo(2);
+    }
 }

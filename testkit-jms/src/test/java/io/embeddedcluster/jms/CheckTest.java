@@ -92,7 +92,7 @@ class CheckTest extends CheckTestBase {
         Session shipper = session("shipper", Session.SESSION_TRANSACTED);
         MessageConsumer consumer = consume(shipper);
         String dead = setup.broker == JmsBroker.ARTEMIS ? "DLQ" : "ActiveMQ.DLQ";
-        while (!jms.queues().contains(dead) || jms.messages(dead).isEmpty()) {
+        while (jms.messages(dead).isEmpty()) {
             if (consumer.receive(100) != null) {
                 shipper.rollback();
             }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.junit.InjectedResource;
 import java.time.Duration;
 import java.util.Map;
@@ -85,7 +86,7 @@ final class CuratorFrameworkProvider implements ResourceProvider {
             throw new ParameterResolutionException(
                     "interrupted while waiting until the Curator client is connected", e);
         }
-        throw new ParameterResolutionException("the Curator client was not connected after " + CONNECT_TIMEOUT + "\n"
-                + request.cluster().describe());
+        throw new ParameterResolutionException("the Curator client was not connected after "
+                + DurationText.of(CONNECT_TIMEOUT) + "\n" + request.cluster().describe());
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.junit.InjectedResource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +57,7 @@ final class ZooKeeperProvider implements ResourceProvider {
             throw new ParameterResolutionException(
                     "interrupted while waiting until the ZooKeeper client has a session", e);
         }
-        throw new ParameterResolutionException("the ZooKeeper client had no session after " + CONNECT_TIMEOUT + "\n"
-                + request.cluster().describe());
+        throw new ParameterResolutionException("the ZooKeeper client had no session after "
+                + DurationText.of(CONNECT_TIMEOUT) + "\n" + request.cluster().describe());
     }
 }

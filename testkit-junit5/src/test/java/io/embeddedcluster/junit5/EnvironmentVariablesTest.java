@@ -20,10 +20,18 @@ class EnvironmentVariablesTest {
     @Test
     void variablesConfigureTheClusterAndAppearInTheCommandThatRepeatsTheTest() throws Exception {
         String failure = failureWith(Map.of(
-                "EMBEDDEDCLUSTER_BROKERS", "2 ",
-                "EMBEDDEDCLUSTER_SEED", "4711",
-                "EMBEDDEDCLUSTER_ENGINE", "limited",
-                "EMBEDDEDCLUSTER_QUORUM", ""));
+                "EMBEDDEDCLUSTER_BROKERS",
+                "2 ",
+                "EMBEDDEDCLUSTER_SEED",
+                "4711",
+                "EMBEDDEDCLUSTER_ENGINE",
+                "limited",
+                "EMBEDDEDCLUSTER_VERSION",
+                "1",
+                "EMBEDDEDCLUSTER_SERVICE_HOST",
+                "",
+                "EMBEDDEDCLUSTER_QUORUM",
+                ""));
 
         assertThat(failure)
                 .contains("2 brokers, seed 4711", "-Dembeddedcluster.brokers=2", "-Dembeddedcluster.engine=limited");

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Instance;
@@ -255,7 +256,8 @@ public final class ApplicationEngine extends LiveEngine {
         });
         instances.stream().filter(InstanceControl::hasThreads).findFirst().ifPresent(instance -> {
             throw new IllegalStateException(
-                    "close() of " + instance.name() + " has not returned within " + Incarnation.FORCE_LIMIT
+                    "close() of " + instance.name() + " has not returned within "
+                            + DurationText.of(Incarnation.FORCE_LIMIT)
                             + ", although its threads were interrupted (expected: a close() that ends the threads of the instance)");
         });
     }

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.NodeName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -120,7 +121,7 @@ final class InstanceControl implements NodeControl {
                 throw failed(
                         next,
                         new InstanceFailure(
-                                "the factory of " + name() + " has not returned within " + START_LIMIT
+                                "the factory of " + name() + " has not returned within " + DurationText.of(START_LIMIT)
                                         + " (expected: a factory that starts threads, and returns)",
                                 null));
             }

@@ -39,7 +39,25 @@ public final class WorldProgram {
                 .addSubcommand(withSystems(new RunOnce()))
                 .addSubcommand(withSystems(new Explore()))
                 .addSubcommand(new MergeCommand());
+        // picocli would suggest any system with some equal letters.
+        CommandLine.IParameterExceptionHandler usual = program.getParameterExceptionHandler();
+        program.setParameterExceptionHandler(
+                (problem, given) -> usual.handleParseException(withoutGuess(problem), given));
         System.exit(ProgramOptions.commandLine(program).execute(arguments));
+    }
+
+    private static CommandLine.ParameterException withoutGuess(CommandLine.ParameterException problem) {
+        CommandLine command = problem.getCommandLine();
+        if (!(problem instanceof CommandLine.UnmatchedArgumentException unknown)
+                || unknown.isUnknownOption()
+                || !command.getCommandSpec().subcommandsRepeatable()) {
+            return problem;
+        }
+        return new CommandLine.ParameterException(
+                command,
+                "system: " + unknown.getUnmatched().get(0) + " (expected: one of "
+                        + command.getSubcommands().keySet()
+                        + "; jms has ActiveMQ and Artemis, kafka has ZooKeeper, and --sql links a running database)");
     }
 
     private static CommandLine withSystems(Object command) {

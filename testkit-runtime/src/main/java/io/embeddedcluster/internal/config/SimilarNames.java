@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 public final class SimilarNames {
 
     private static final int MOST = 3;
+    private static final int MOST_WRONG_LETTERS = 2;
 
     private SimilarNames() {}
 
@@ -24,6 +25,11 @@ public final class SimilarNames {
         return known.stream()
                 .sorted(Comparator.comparingInt(other -> distance(lower(name), lower(other))))
                 .toList();
+    }
+
+    /** {@return whether a name can be a known name with a typing error} */
+    public static boolean isClose(String name, Collection<String> known) {
+        return known.stream().anyMatch(other -> distance(lower(name), lower(other)) <= MOST_WRONG_LETTERS);
     }
 
     private static String lower(String name) {

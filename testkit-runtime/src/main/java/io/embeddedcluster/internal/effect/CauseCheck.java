@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Compares the effects of one list with their causes. It judges only what has happened since the world began. Threading: one thread. */
 public final class CauseCheck {
@@ -149,9 +150,17 @@ public final class CauseCheck {
                 .ifPresent(cause -> add(
                         MISSING,
                         Finding.Status.BROKEN,
-                        RecordText.quoted(name) + " was never " + query.list() + reason(cause.whyNever()),
+                        RecordText.quoted(name) + " was never " + query.list() + adviceOnNames(name)
+                                + reason(cause.whyNever()),
                         cause.micros(),
                         query.nowMicros()));
+    }
+
+    private String adviceOnNames(String name) {
+        return Stream.concat(Stream.of(name), effects.keySet().stream().limit(1))
+                        .anyMatch(text -> text.matches("([\\w$]+\\.)*[A-Z][\\w$]*@[0-9a-f]{5,8}"))
+                ? " (the check compares texts, so an effect needs a toString() that names its work)"
+                : "";
     }
 
     private static String reason(Supplier<String> why) {

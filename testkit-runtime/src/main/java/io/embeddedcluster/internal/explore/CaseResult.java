@@ -8,9 +8,10 @@ import java.util.List;
  *
  * @param failure the first line of the failure, or empty; for a find that is only a warning, its whole report
  * @param notes differences from the runs without faults that the test has not noticed
+ * @param signature equal for two finds of one bug; empty for other results
  */
-record CaseResult(Result result, String failure, List<String> notes) {
+record CaseResult(Result result, String failure, List<String> notes, String signature) {
     static CaseResult of(Result result, String failure) {
-        return new CaseResult(result, failure, List.of());
+        return new CaseResult(result, failure, List.of(), "");
     }
 }

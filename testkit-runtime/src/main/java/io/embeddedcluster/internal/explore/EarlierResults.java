@@ -57,6 +57,7 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
                 ended.result(),
                 ended.failure(),
                 ended.notes(),
+                ended.signature(),
                 ended.result() == Result.NOT_TRIED ? triedAgo(planned) : 0);
     }
 

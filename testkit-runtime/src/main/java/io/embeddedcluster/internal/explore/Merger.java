@@ -2,7 +2,9 @@ package io.embeddedcluster.internal.explore;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,7 +51,7 @@ public final class Merger {
                 Shard.WHOLE,
                 parts.stream().mapToInt(Summary::runCount).sum(),
                 Collections.max(parts.stream().map(Summary::time).toList()),
-                parts.stream().flatMap(part -> part.rows().stream()).toList(),
+                withEachBugOnce(parts),
                 first.obstacle(),
                 parts.stream()
                         .flatMap(part -> part.remarks().stream())
@@ -60,5 +62,13 @@ public final class Merger {
                         .distinct()
                         .toList(),
                 first.isBySwitch());
+    }
+
+    private static List<Summary.Row> withEachBugOnce(List<Summary> parts) {
+        Set<String> seen = new HashSet<>();
+        return parts.stream()
+                .flatMap(part -> part.rows().stream())
+                .map(row -> row.signature().isEmpty() || seen.add(row.result() + row.signature()) ? row : row.again())
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.host.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +61,8 @@ final class Runs {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for a run of the exploration", e);
         } catch (TimeoutException e) {
-            throw new IllegalStateException("a run of the exploration has not ended within " + LIMIT, e);
+            throw new IllegalStateException(
+                    "a run of the exploration has not ended within " + DurationText.of(LIMIT), e);
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     Objects.requireNonNullElse(e.getCause(), e).getMessage(), e.getCause());

@@ -304,7 +304,8 @@ final class Search {
             return new CaseResult(
                     result,
                     first.text(),
-                    first.hasPassed() || result == Result.DIVERTED ? observed.notes() : List.of());
+                    first.hasPassed() || result == Result.DIVERTED ? observed.notes() : List.of(),
+                    "");
         }
 
         private CaseResult confirm() {
@@ -373,14 +374,16 @@ final class Search {
                 Outcome shown = runs.execute(runner, FaultRun.showing(planned, baselines, showing));
                 if (shown.isReported() || shown.ending() == Ending.WARNED) {
                     shown.report().ifPresent(report -> failuresOfWorkers.put(planned.name(), report));
-                    Result same = result == Result.VIOLATION ? Result.SAME_VIOLATION : Result.SAME_DEADLINE;
+                    Result same = result.again();
                     signatures.put(observed.signature(), same);
                     shown.observed().ifPresent(again -> signatures.put(again.signature(), same));
-                    return CaseResult.of(
+                    return new CaseResult(
                             result,
                             failsTest
                                     ? shown.text().lines().findFirst().orElse("")
-                                    : shown.text().strip());
+                                    : shown.text().strip(),
+                            List.of(),
+                            observed.signature());
                 }
                 if (!shown.hasBegun() || shown.ending() == Ending.LOST) {
                     return withoutResult(planned, shown);

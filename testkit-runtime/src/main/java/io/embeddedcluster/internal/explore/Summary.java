@@ -36,11 +36,20 @@ public record Summary(
     /**
      * One case with its result.
      *
-     * @param failure as in {@link CaseResult}, like the notes
+     * @param failure as in {@link CaseResult}, like the notes and the signature
      * @param triedAgo for a case that was not tried, how many explorations ago it was tried last; otherwise 0
      */
     record Row(
-            String name, List<ArmedFault.Aim> aims, Result result, String failure, List<String> notes, int triedAgo) {
+            String name,
+            List<ArmedFault.Aim> aims,
+            Result result,
+            String failure,
+            List<String> notes,
+            String signature,
+            int triedAgo) {
+        Row again() {
+            return new Row(name, aims, result.again(), failure, notes, "", triedAgo);
+        }
 
         String moment() {
             return aims.get(0).moment();

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Writes and reads the file in which tools find the {@link Summary} of an exploration. */
@@ -118,6 +120,9 @@ public final class SummaryFile {
         json.addProperty("failure", row.failure());
         json.addProperty("class", row.result().category().name());
         json.addProperty("reason", row.result().name());
+        if (!row.signature().isEmpty()) {
+            json.addProperty("signature", row.signature());
+        }
         addTexts(json, "notes", row.notes());
         if (row.triedAgo() > 0) {
             json.addProperty("triedAgo", row.triedAgo());
@@ -135,8 +140,9 @@ public final class SummaryFile {
             JsonObject all = JsonParser.parseReader(text).getAsJsonObject();
             if (!field(all, "format").getAsString().equals(FORMAT)
                     || field(all, "version").getAsInt() != VERSION) {
-                throw new IllegalArgumentException(
-                        "format " + field(all, "format") + ", version " + field(all, "version"));
+                throw new IllegalArgumentException("format " + field(all, "format") + ", version "
+                        + field(all, "version")
+                        + (field(all, "version").getAsInt() > VERSION ? "; upgrade the testkit to read it" : ""));
             }
             return new Summary(
                     field(all, "test").getAsString(),
@@ -154,13 +160,24 @@ public final class SummaryFile {
                 | UnsupportedOperationException damage) {
             throw new IllegalArgumentException(
                     file + ": "
-                            + String.valueOf(damage.getMessage())
-                                    .lines()
-                                    .findFirst()
-                                    .orElse("") + " (expected: a whole file of the format " + FORMAT + ", version "
+                            + inOwnWords(damage) + " (expected: a whole file of the format " + FORMAT + ", version "
                             + VERSION + ")",
                     damage);
         }
+    }
+
+    /** The messages of Gson give advice to programmers. */
+    private static String inOwnWords(RuntimeException damage) {
+        String text = String.valueOf(damage.getMessage());
+        return damage instanceof IllegalArgumentException
+                ? text
+                : "it is damaged"
+                        + Pattern.compile(" at line \\d+")
+                                .matcher(text)
+                                .results()
+                                .map(MatchResult::group)
+                                .findFirst()
+                                .orElse("");
     }
 
     private static Summary.Row row(JsonObject json) {
@@ -179,6 +196,7 @@ public final class SummaryFile {
                 result(json),
                 field(json, "failure").getAsString(),
                 texts(json, "notes"),
+                json.has("signature") ? field(json, "signature").getAsString() : "",
                 json.has("triedAgo") ? field(json, "triedAgo").getAsInt() : 0);
     }
 

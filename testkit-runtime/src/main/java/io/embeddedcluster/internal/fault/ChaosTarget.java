@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -164,7 +165,7 @@ public class ChaosTarget {
         String what = "the nodes " + nodes.get() + " have recovered";
         Duration limit = engine.waitLimit();
         if (!await(what, limit, this::hasRecovered)) {
-            throw new ClusterStateException("waited " + Durations.words(limit) + " until " + what + ", in vain");
+            throw new ClusterStateException("waited " + DurationText.of(limit) + " until " + what + ", in vain");
         }
     }
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.fault;
 import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public record ConditionAwait(
         });
         if (!isTrue) {
             throw new ClusterStateException(
-                    "waited " + Durations.words(timeout) + " until " + what + ", in vain\n" + state.get(),
+                    "waited " + DurationText.of(timeout) + " until " + what + ", in vain\n" + state.get(),
                     new DeadlineException());
         }
     }

@@ -1,9 +1,8 @@
 package io.embeddedcluster.internal.fault;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 
-/** Checks and prints the durations that a test gives. */
+/** Checks the durations that a test gives. */
 public final class Durations {
 
     /** Longer than any test, and short enough that its nanoseconds fit into a long. */
@@ -24,10 +23,5 @@ public final class Durations {
         if (duration.compareTo(MOST) > 0) {
             throw new IllegalArgumentException(what + ": " + duration + " (expected: at most " + MOST + ")");
         }
-    }
-
-    /** {@return a text such as {@code 30 s} or {@code 0.02 s}} */
-    public static String words(Duration duration) {
-        return BigDecimal.valueOf(duration.toNanos(), 9).stripTrailingZeros().toPlainString() + " s";
     }
 }

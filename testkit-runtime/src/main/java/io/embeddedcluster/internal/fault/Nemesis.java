@@ -6,6 +6,7 @@ import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,7 +164,7 @@ final class Nemesis {
                 result -> result.isPresent() || isOver(choice));
         if (begun.isEmpty() && !isOver(choice)) {
             throw new ClusterStateException(
-                    kind + " has found no subject within " + Durations.words(patience) + " (expected: "
+                    kind + " has found no subject within " + DurationText.of(patience) + " (expected: "
                             + choice.target().supported(kind).get(0).subject()
                             + ", from an application that still works)");
         }

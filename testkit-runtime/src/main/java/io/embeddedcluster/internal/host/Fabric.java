@@ -150,8 +150,8 @@ public final class Fabric {
             });
         }
         if (!UninterruptibleWait.on(done, CHANGE_TIMEOUT)) {
-            throw new IllegalStateException(
-                    "the event loops did not change " + links.size() + " links within " + CHANGE_TIMEOUT);
+            throw new IllegalStateException("the event loops did not change " + links.size() + " links within "
+                    + DurationText.of(CHANGE_TIMEOUT));
         }
     }
 }

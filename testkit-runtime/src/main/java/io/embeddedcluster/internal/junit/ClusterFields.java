@@ -45,9 +45,12 @@ final class ClusterFields {
                         place(field) + ": it is final (expected: a field that is not final)");
             }
             if (!Injector.injects(system, field.getType())) {
-                throw new ExtensionConfigurationException(
-                        place(field) + ": " + field.getType().getName() + " cannot be injected (expected: one of "
-                                + String.join(", ", new TreeSet<>(system.injectedTypes())) + ")");
+                throw new ExtensionConfigurationException(place(field) + ": "
+                        + field.getType().getName() + " cannot be injected (expected: "
+                        + TestWorlds.markFor(field.getType())
+                                .map(mark -> "@" + mark.getSimpleName() + " on this field")
+                                .orElseGet(() -> "one of " + String.join(", ", new TreeSet<>(system.injectedTypes())))
+                        + ")");
             }
         }
     }

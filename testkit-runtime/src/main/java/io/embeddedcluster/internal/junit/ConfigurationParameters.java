@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
@@ -170,10 +172,16 @@ public final class ConfigurationParameters {
                 name -> JvmSettings.refuseOtherSpellings(name, file.values().keySet()));
         requireKnown(prefix, names, file.values().keySet());
         requireKnown(prefix, names, System.getProperties().stringPropertyNames());
+        // Kubernetes and CI servers make variables from the names of services and projects.
+        List<String> variables = names.stream().map(JvmSettings::variable).toList();
         requireKnown(
                 JvmSettings.variable(prefix),
-                names.stream().map(JvmSettings::variable).toList(),
-                System.getenv().keySet());
+                variables,
+                System.getenv().entrySet().stream()
+                        .filter(variable ->
+                                !variable.getValue().isBlank() && SimilarNames.isClose(variable.getKey(), variables))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
     }
 
     private static void requireKnown(String prefix, Collection<String> names, Set<String> given) {

@@ -31,6 +31,14 @@ public final class TestWorlds {
         SYSTEMS.putIfAbsent(system.annotation().getName(), system);
     }
 
+    /** {@return the annotation for a field of this type, if a known system injects the type} */
+    static Optional<Class<?>> markFor(Class<?> type) {
+        return SYSTEMS.values().stream()
+                .filter(system -> system.injects(type))
+                .<Class<?>>map(ClusterSystem::fieldAnnotation)
+                .findFirst();
+    }
+
     /** {@return the declarations of the clusters of a test or class, always in the same order} */
     public static List<ClusterDeclaration<?>> declarations(ExtensionContext context) {
         return SYSTEMS.values().stream()

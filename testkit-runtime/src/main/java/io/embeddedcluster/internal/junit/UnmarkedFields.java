@@ -6,11 +6,13 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -42,8 +44,13 @@ final class UnmarkedFields {
                 });
     }
 
-    /** {@return an explanation, if such a field may have caused the failure} */
+    /** {@return an explanation, if such a field or a parameter of another type may have caused the failure} */
     Optional<String> explain(Throwable failure, Object testInstance) {
+        if (failure instanceof ParameterResolutionException
+                && String.valueOf(failure.getMessage()).startsWith("No ParameterResolver")) {
+            return Optional.of("@" + system.annotation().getSimpleName() + " fills parameters of these types: "
+                    + String.join(", ", new TreeSet<>(system.injectedTypes())));
+        }
         return failure instanceof NullPointerException
                 ? empty(testInstance, system::injects).findFirst().map(this::advice)
                 : Optional.empty();
@@ -54,13 +61,17 @@ final class UnmarkedFields {
                 + system.fieldAnnotation().getSimpleName() + " on this field)";
     }
 
-    /** A field with any annotation is left to other extensions. */
-    private static Stream<Field> empty(Object testInstance, Predicate<Class<?>> types) {
+    /** A field with an annotation of another library is left to its extension. */
+    private Stream<Field> empty(Object testInstance, Predicate<Class<?>> types) {
         return ReflectionSupport.findFields(
                 testInstance.getClass(),
                 field -> types.test(field.getType())
                         && !Modifier.isStatic(field.getModifiers())
-                        && field.getAnnotations().length == 0
+                        && !field.isAnnotationPresent(system.fieldAnnotation())
+                        && Stream.of(field.getAnnotations())
+                                .allMatch(mark -> mark.annotationType()
+                                        .getName()
+                                        .matches("io\\.embeddedcluster\\.[\\w.]+Resource"))
                         && isNull(field, testInstance),
                 HierarchyTraversalMode.TOP_DOWN)
                 .stream();

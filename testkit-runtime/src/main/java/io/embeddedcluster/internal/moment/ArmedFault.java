@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.internal.journal.Wakeups;
@@ -124,7 +125,7 @@ public final class ArmedFault implements Moments.Listener {
                     removal.run();
                     endOfLooks.run();
                     if (hit != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
-                        throw new IllegalStateException(aim + " has not ended within " + ACTION_LIMIT);
+                        throw new IllegalStateException(aim + " has not ended within " + DurationText.of(ACTION_LIMIT));
                     }
                     Optional.ofNullable(problem).ifPresent(failure -> {
                         throw failure;

@@ -67,7 +67,7 @@ class SummaryFileTest {
     @EnumSource(Result.class)
     void eachResultComesBackAndHasANameThatTheFirstReadersKnow(Result result) throws IOException {
         Summary.Row row = new Summary.Row(
-                "case", List.of(new ArmedFault.Aim("SET", 1, "outage")), result, "", List.of("a note"), 0);
+                "case", List.of(new ArmedFault.Aim("SET", 1, "outage")), result, "", List.of("a note"), "line 7", 0);
         Summary summary =
                 new Summary("test", Shard.WHOLE, 3, Duration.ZERO, List.of(row), "", List.of(), List.of("kills"), true);
 
@@ -131,5 +131,29 @@ class SummaryFileTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Merger.merge(List.of(first, second, second)))
                 .withMessageContaining("[1/2, 2/2, 2/2]");
+    }
+
+    @Test
+    void refusalSaysWhatTheUserCanDo() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(VERSION_1 + "and more"))
+                .withMessageContaining("it is damaged at line ")
+                .withMessageNotContaining("JsonReader");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(VERSION_1.replace("\"version\": 1", "\"version\": 2")))
+                .withMessageContaining("upgrade the testkit");
+    }
+
+    @Test
+    void mergeCountsTheBugOfTwoShardsOnce() throws IOException {
+        String second = VERSION_1.replace("\"result\"", "\"signature\": \"line 7\", \"result\"");
+        String first = second.replace("2/2", "1/2");
+
+        assertThat(Merger.merge(List.of(read(first), read(second))).get(0).lastLine())
+                .isEqualTo("Result: 1 find.");
+        assertThat(Merger.merge(List.of(read(first.replace("line 7", "line 8")), read(second)))
+                        .get(0)
+                        .lastLine())
+                .isEqualTo("Result: 2 finds.");
     }
 }

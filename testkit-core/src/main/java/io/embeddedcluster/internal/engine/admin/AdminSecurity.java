@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.admin;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.kafka.acl.Acl;
 import io.embeddedcluster.internal.kafka.acl.AclText;
 import io.embeddedcluster.internal.kafka.acl.Operation;
@@ -161,8 +162,8 @@ public final class AdminSecurity implements UserAcls {
                     "all brokers obey",
                     CHANGE_LIMIT,
                     () -> brokers.get().stream().allMatch(broker -> shows(broker, change)))) {
-                throw new EngineException(
-                        "waited " + CHANGE_LIMIT + " until all brokers know the change of users or ACLs, in vain");
+                throw new EngineException("waited " + DurationText.of(CHANGE_LIMIT)
+                        + " until all brokers know the change of users or ACLs, in vain");
             }
         }
     }

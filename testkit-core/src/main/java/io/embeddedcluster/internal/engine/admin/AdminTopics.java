@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.engine.kafka.Topics;
+import io.embeddedcluster.internal.host.DurationText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -322,7 +323,7 @@ public final class AdminTopics implements Topics {
 
     private static void await(String what, BooleanSupplier condition) {
         if (!Polling.await(what, CHANGE_LIMIT, condition)) {
-            throw new EngineException("waited " + CHANGE_LIMIT + " until " + what + ", in vain");
+            throw new EngineException("waited " + DurationText.of(CHANGE_LIMIT) + " until " + what + ", in vain");
         }
     }
 }

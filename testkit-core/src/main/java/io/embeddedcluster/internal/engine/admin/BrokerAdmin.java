@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.admin;
 
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.host.DurationText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ public final class BrokerAdmin implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IllegalArgumentException(what + " is refused: " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new EngineException("no broker has answered within " + limit + ": " + what, e);
+            throw new EngineException("no broker has answered within " + DurationText.of(limit) + ": " + what, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EngineException("interrupted while waiting: " + what, e);

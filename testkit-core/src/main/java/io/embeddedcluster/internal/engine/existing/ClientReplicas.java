@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.admin.Replicas;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility;
+import io.embeddedcluster.internal.host.DurationText;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
         while (consumer.position(partition) < end) {
             if (System.nanoTime() - deadline > 0) {
                 throw new EngineException(
-                        "cannot read " + partition + " up to offset " + end + " within " + READ_LIMIT);
+                        "cannot read " + partition + " up to offset " + end + " within " + DurationText.of(READ_LIMIT));
             }
             consumer.poll(POLL).forEach(records::add);
         }

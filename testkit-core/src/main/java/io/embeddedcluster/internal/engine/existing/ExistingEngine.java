@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.host.DurationText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -93,7 +94,7 @@ final class ExistingEngine extends AdminEngine {
             throw new EngineException(where + " refuses the client: " + e.getCause(), e);
         } catch (TimeoutException e) {
             throw new EngineException(
-                    where + " does not answer within " + CONNECT_LIMIT
+                    where + " does not answer within " + DurationText.of(CONNECT_LIMIT)
                             + "; check the addresses, and whether the cluster needs TLS or a login",
                     e);
         } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.EngineUnavailableException;
+import io.embeddedcluster.internal.host.DurationText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -100,7 +101,8 @@ record KafkaImage(String name) implements KafkaCode {
                         .start();
                 if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     process.destroyForcibly();
-                    return new Result(false, String.join(" ", line) + " has not ended within " + limit);
+                    return new Result(
+                            false, String.join(" ", line) + " has not ended within " + DurationText.of(limit));
                 }
                 return new Result(
                         process.exitValue() == 0,

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.engine.admin.AdminTopics;
 import io.embeddedcluster.internal.engine.admin.AdminTransactions;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.judge.check.AcknowledgedBatch;
 import io.embeddedcluster.internal.judge.check.LogContent;
@@ -96,7 +97,7 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
         }
         String what = "the transactions that have ended have their markers";
         if (!Polling.await(what, MARKER_LIMIT, this::haveAllMarkers)) {
-            throw new EngineException("waited " + MARKER_LIMIT + " until " + what + ", in vain");
+            throw new EngineException("waited " + DurationText.of(MARKER_LIMIT) + " until " + what + ", in vain");
         }
         return read(names);
     }

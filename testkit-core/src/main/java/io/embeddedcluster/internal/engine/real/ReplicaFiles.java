@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,8 +56,8 @@ record ReplicaFiles(Path disk, String partition) {
                             return isSame && !isSwapping ? Optional.of(result) : Optional.<T>empty();
                         },
                         Optional::isPresent)
-                .orElseThrow(() -> new EngineException(
-                        "cannot read " + partition + ": the broker has been replacing its segments for " + SWAP_LIMIT));
+                .orElseThrow(() -> new EngineException("cannot read " + partition
+                        + ": the broker has been replacing its segments for " + DurationText.of(SWAP_LIMIT)));
     }
 
     private List<Path> files(String ending) {

@@ -55,6 +55,8 @@ import org.slf4j.LoggerFactory;
 
 /** Runs real JMS brokers in this JVM, each behind a node of the testkit. Threading: any thread but an event loop. */
 public final class JmsEngine extends LiveEngine {
+    /** The broker creates this queue only for its first dead letter. */
+    private static final String DEAD_LETTERS_OF_CLASSIC = "ActiveMQ.DLQ";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(JmsEngine.class);
     private static final Preloader EVENT_LOOP = Preloader.ofEventLoop();
@@ -359,6 +361,9 @@ public final class JmsEngine extends LiveEngine {
      */
     public List<String> bodies(String label) {
         Set<QueueName> all = ask(Broker::queues).keySet();
+        if (!plan.isArtemis() && label.equals(DEAD_LETTERS_OF_CLASSIC) && !all.contains(QueueName.ofQueue(label))) {
+            return List.of();
+        }
         QueueName queue = all.stream()
                 .filter(each -> MessageLedger.label(each).equals(label))
                 .findFirst()

@@ -2,6 +2,7 @@ package io.embeddedcluster.jms.internal.library;
 
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.jms.internal.bridge.BrokerListener;
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import java.nio.file.Path;
@@ -125,7 +126,8 @@ final class Store {
         } catch (ExecutionException e) {
             throw new EngineException(folder.getFileName() + " could not " + what + ": " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new EngineException(folder.getFileName() + " did not " + what + " within " + Engine.BOOT_LIMIT, e);
+            throw new EngineException(
+                    folder.getFileName() + " did not " + what + " within " + DurationText.of(Engine.BOOT_LIMIT), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EngineException("interrupted while waiting for " + folder.getFileName() + " to " + what, e);

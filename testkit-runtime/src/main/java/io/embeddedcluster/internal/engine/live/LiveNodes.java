@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
@@ -170,7 +171,7 @@ public final class LiveNodes implements AutoCloseable {
      */
     public void await(String what, BooleanSupplier condition) {
         if (!await(what, START_TIMEOUT, condition)) {
-            throw new EngineException("waited " + START_TIMEOUT + " until " + what + ", in vain\n"
+            throw new EngineException("waited " + DurationText.of(START_TIMEOUT) + " until " + what + ", in vain\n"
                     + journal().story(JOURNAL_LINES));
         }
     }

@@ -494,7 +494,7 @@ public final class NodeSlot<P extends NodeProgram> {
 
     private static void await(CountDownLatch answered, String what) {
         if (!UninterruptibleWait.on(answered, ANSWER_LIMIT)) {
-            throw new EngineException("no event loop answered within " + ANSWER_LIMIT + " when asked to " + what);
+            throw new EngineException("no event loop could " + what + " within " + ANSWER_LIMIT.toSeconds() + " s");
         }
     }
 }

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.PortReservation;
@@ -128,8 +129,8 @@ public final class ProcessNodes implements AutoCloseable {
         if (!areReady) {
             NodeSlot<?> late =
                     slots.stream().filter(slot -> !isReady(slot)).findFirst().orElseThrow();
-            throw new EngineException(
-                    late.name() + " accepts no connections after " + Engine.BOOT_LIMIT + lastLines(late));
+            throw new EngineException(late.name() + " accepts no connections after "
+                    + DurationText.of(Engine.BOOT_LIMIT) + lastLines(late));
         }
     }
 

@@ -68,4 +68,9 @@ public enum Result implements Decision {
     public boolean isJudged() {
         return category != Category.UNKNOWN && category != Category.NOT_TRIED;
     }
+
+    /** {@return the result of a further case that fails like this find} */
+    public Result again() {
+        return this == VIOLATION ? SAME_VIOLATION : SAME_DEADLINE;
+    }
 }

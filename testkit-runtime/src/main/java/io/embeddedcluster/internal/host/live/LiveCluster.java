@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
@@ -199,7 +200,7 @@ public final class LiveCluster implements AutoCloseable {
         CountDownLatch ended = new CountDownLatch(1);
         machine.execute(() -> machine.close(ended::countDown));
         if (!UninterruptibleWait.on(ended, CLOSE_TIMEOUT)) {
-            throw new IllegalStateException(name + " did not end within " + CLOSE_TIMEOUT);
+            throw new IllegalStateException(name + " did not end within " + DurationText.of(CLOSE_TIMEOUT));
         }
         machines.remove(name);
         fabric.remove(name);
@@ -225,8 +226,8 @@ public final class LiveCluster implements AutoCloseable {
         }
         try {
             if (!UninterruptibleWait.on(ended, CLOSE_TIMEOUT)) {
-                throw new IllegalStateException(
-                        ended.getCount() + " of " + machines.size() + " machines did not end within " + CLOSE_TIMEOUT);
+                throw new IllegalStateException(ended.getCount() + " of " + machines.size()
+                        + " machines did not end within " + DurationText.of(CLOSE_TIMEOUT));
             }
         } finally {
             machines.values().forEach(LiveMachine::release);

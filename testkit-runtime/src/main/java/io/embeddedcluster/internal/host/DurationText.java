@@ -1,0 +1,14 @@
+package io.embeddedcluster.internal.host;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+
+/** Writes a duration for a message. */
+public final class DurationText {
+    private DurationText() {}
+
+    /** {@return a text such as {@code 30 s} or {@code 0.02 s}} */
+    public static String of(Duration duration) {
+        return BigDecimal.valueOf(duration.toNanos(), 9).stripTrailingZeros().toPlainString() + " s";
+    }
+}

@@ -1,0 +1,82 @@
+package io.embeddedcluster.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.embeddedcluster.junit5.ClusterResource;
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.World;
+import io.lettuce.core.RedisURI;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** Mistakes in a test get advice. Some of them need the modules of two systems, which this module has. */
+@Timeout(120)
+class HintsTest {
+    private static Throwable failureOf(Class<?> testCase) {
+        return EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(testCase))
+                .execute()
+                .allEvents()
+                .failed()
+                .list()
+                .get(0)
+                .getRequiredPayload(TestExecutionResult.class)
+                .getThrowable()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {WrongMarkTestCase.class, TwoSystemsTestCase.class})
+    void markOfAnotherSystemIsNamed(Class<?> testCase) {
+        assertThat(failureOf(testCase)).hasStackTraceContaining("expected: @RedisResource on this field");
+    }
+
+    @Test
+    void parameterOfAnotherTypeGetsTheKnownTypes() {
+        assertThat(failureOf(WrongTypeTestCase.class))
+                .hasStackTraceContaining("@EmbeddedRedis fills parameters of these types: ")
+                .hasStackTraceContaining("JedisPooled");
+    }
+
+    @Test
+    @EmbeddedRedis(cluster = false)
+    void effectWithoutATextGetsAdvice(World world) {
+        Effects<Object> accepted = world.effects("accepted");
+        Effects<Object> shipped = world.effects("shipped");
+        accepted.add(new Object());
+        shipped.add(new Object());
+
+        assertThatThrownBy(() -> shipped.check().happenedOnceFor(accepted)).hasMessageContaining("needs a toString()");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class WrongMarkTestCase {
+        @ClusterResource
+        RedisCluster redis;
+
+        @Test
+        void test() {
+            assertThat(redis.addresses()).isNotEmpty();
+        }
+    }
+
+    @EmbeddedCluster
+    static class TwoSystemsTestCase extends WrongMarkTestCase {}
+
+    @EmbeddedRedis(cluster = false)
+    static class WrongTypeTestCase {
+        @Test
+        void test(RedisURI address) {
+            assertThat(address).isNotNull();
+        }
+    }
+}
