@@ -1,0 +1,31 @@
+package io.embeddedcluster.published.fourth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.MessageProperties;
+import io.embeddedcluster.rabbitmq.RabbitCluster;
+import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import org.junit.jupiter.api.Test;
+
+@EmbeddedRabbit(nodes = 3, queues = @RabbitQueue(name = "orders"))
+class OrdersSurviveNodeLossTest {
+
+    @Test
+    void confirmedOrderIsDelivered(RabbitCluster rabbit, ConnectionFactory factory) throws Exception {
+        Channel shop = factory.newConnection().createChannel();
+        shop.confirmSelect();
+        shop.basicPublish("", "orders", MessageProperties.PERSISTENT_BASIC, "a coat".getBytes(UTF_8));
+        shop.waitForConfirmsOrDie(10_000);
+
+        rabbit.leaderOf("orders").kill();
+        rabbit.await().until("a new leader", () -> rabbit.leaderOf("orders").isRunning());
+
+        Channel shipper = factory.newConnection().createChannel();
+        assertEquals("a coat", new String(shipper.basicGet("orders", true).getBody(), UTF_8));
+        rabbit.check();
+    }
+}
