@@ -185,7 +185,7 @@ final class Consuming {
             return;
         }
         knocking.remove(consumer);
-        consumer.link.call(id -> new QueueCommand.Unsubscribe(id, consumer.subscription.id()), result -> {
+        turn.ask(consumer.link, id -> new QueueCommand.Unsubscribe(id, consumer.subscription.id()), result -> {
             consumer.link.detach(consumer.subscription.id());
             grantRoom();
             turn.resume(() -> turn.reply(answer));

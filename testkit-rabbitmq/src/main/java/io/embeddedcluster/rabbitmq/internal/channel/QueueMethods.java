@@ -34,6 +34,9 @@ final class QueueMethods {
     /** A declaration of a quorum queue without a leader gets no numbers after this time. */
     private static final Duration LEADER_PATIENCE = Duration.ofMillis(500);
 
+    /** RabbitMQ deletes a quorum queue by force if its members have not agreed after this time. */
+    private static final Duration DELETE_PATIENCE = Duration.ofSeconds(5);
+
     private final Channel channel;
     private final NodeParts node;
     private final Guard guard;
@@ -224,6 +227,14 @@ final class QueueMethods {
             throw ReplyCode.NOT_IMPLEMENTED.because("cannot delete " + name + ". queue.delete operations with "
                     + (method.ifUnused() ? "if-unused" : "if-empty") + " flag set are not supported by quorum queues");
         }
+        if (!queue.isQuorum() && !node.peers().isUp(queue.home())) {
+            // RabbitMQ takes a queue without its node as unused, but not as empty.
+            if (method.ifEmpty()) {
+                throw ReplyCode.PRECONDITION_FAILED.because(name + " not empty");
+            }
+            deleteByForce(turn, queue);
+            return;
+        }
         turn.call(queue, id -> new QueueCommand.Delete(id, method.ifUnused(), method.ifEmpty()), result -> {
             if (result.status() != Notice.Status.OK) {
                 throw ReplyCode.PRECONDITION_FAILED.because(
@@ -231,5 +242,18 @@ final class QueueMethods {
             }
             turn.remove(queue, () -> turn.reply(new ServerMethod.DeleteOk(result.messageCount())));
         });
+        if (queue.isQuorum()) {
+            turn.after(DELETE_PATIENCE, () -> {
+                deleteByForce(turn, queue);
+                turn.after(Turn.COMMAND_LIMIT.minus(DELETE_PATIENCE), () -> {
+                    throw Turn.noMajority(queue);
+                });
+            });
+        }
+    }
+
+    /** Needs only a majority of all nodes. The members of the queue delete their files when they come back. */
+    private static void deleteByForce(Turn turn, QueueDefinition queue) {
+        turn.remove(queue, () -> turn.reply(new ServerMethod.DeleteOk(0)));
     }
 }

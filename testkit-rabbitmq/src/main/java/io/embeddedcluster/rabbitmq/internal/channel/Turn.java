@@ -3,11 +3,13 @@ package io.embeddedcluster.rabbitmq.internal.channel;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
+import io.embeddedcluster.rabbitmq.internal.link.QueueLink;
 import io.embeddedcluster.rabbitmq.internal.queue.Notice;
 import io.embeddedcluster.rabbitmq.internal.queue.QueueCommand;
 import io.embeddedcluster.rabbitmq.internal.topology.Change;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
+import io.embeddedcluster.rabbitmq.internal.wire.MethodId;
 import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
 import java.time.Duration;
@@ -23,6 +25,12 @@ final class Turn {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(30);
+
+    /** How long a purge or a deletion of a quorum queue waits, as in RabbitMQ. */
+    static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
+
+    /** The other calls to a quorum queue wait this much longer than {@code net_ticktime}. */
+    private static final Duration BEYOND_TICK_TIME = Duration.ofSeconds(5);
 
     private final Channel channel;
     private final Request request;
@@ -105,18 +113,34 @@ final class Turn {
 
     /** Asks a queue, and passes the result on if the queue exists and its node runs. */
     void call(QueueDefinition queue, LongFunction<QueueCommand.Call> call, Consumer<Notice.Result> next) {
-        channel.broker
-                .links()
-                .to(queue)
-                .call(
-                        call,
-                        result -> resume(() -> {
-                            switch (result.status()) {
-                                case GONE -> remove(queue, this::retry);
-                                case UNREACHABLE -> awaitNode(queue);
-                                default -> next.accept(result);
-                            }
-                        }));
+        ask(
+                channel.broker.links().to(queue),
+                call,
+                result -> resume(() -> {
+                    switch (result.status()) {
+                        case GONE -> remove(queue, this::retry);
+                        case UNREACHABLE -> awaitNode(queue);
+                        default -> next.accept(result);
+                    }
+                }));
+    }
+
+    /** Asks a queue, and passes any result on. If a quorum queue does not answer in time, the connection closes. */
+    void ask(QueueLink link, LongFunction<QueueCommand.Call> call, Consumer<Notice.Result> next) {
+        long callId = link.call(call, next);
+        if (link.queue().isQuorum()) {
+            Duration limit = request.method().id() == MethodId.QUEUE_PURGE
+                    ? COMMAND_LIMIT
+                    : node.config().tickTime().plus(BEYOND_TICK_TIME);
+            after(limit, () -> {
+                link.withdraw(callId);
+                throw noMajority(link.queue());
+            });
+        }
+    }
+
+    static AmqpException noMajority(QueueDefinition queue) {
+        return ReplyCode.INTERNAL_ERROR.because("timed out waiting for a majority of quorum " + queue.name());
     }
 
     private void awaitNode(QueueDefinition queue) {

@@ -263,9 +263,19 @@ public final class ClientConnection implements StreamHandler {
 
     /** Closes the connection with an error. */
     public void fail(AmqpException error, int methodCode) {
-        if (state != State.HEADER && state != State.FRAMES) {
-            return;
+        if (state == State.HEADER || state == State.FRAMES) {
+            closeWith(error, methodCode);
         }
+    }
+
+    /** A client that has asked to close still waits for its channels, so it gets their errors too. */
+    void channelFailed(AmqpException error, int methodCode) {
+        if (state == State.FRAMES || state == State.CLOSING) {
+            closeWith(error, methodCode);
+        }
+    }
+
+    private void closeWith(AmqpException error, int methodCode) {
         record(error.text());
         if (open != null) {
             open.abort();

@@ -291,7 +291,7 @@ final class OpenConnection implements ChannelOwner {
 
     @Override
     public void fail(AmqpException error, int methodCode) {
-        socket.fail(error, methodCode);
+        socket.channelFailed(error, methodCode);
     }
 
     @Override

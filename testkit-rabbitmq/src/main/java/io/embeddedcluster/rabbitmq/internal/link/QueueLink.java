@@ -114,14 +114,25 @@ public final class QueueLink implements Notice.Receiver {
         }
     }
 
-    /** Sends the call that a function makes from its id, and passes on the result. */
-    public void call(LongFunction<QueueCommand.Call> call, Consumer<Notice.Result> result) {
+    /** Sends the call that a function makes from its id, and passes on the result. Returns the id. */
+    public long call(LongFunction<QueueCommand.Call> call, Consumer<Notice.Result> result) {
         long id = node.ids().next();
         if (isUsable()) {
             calls.put(id, result);
             add(call.apply(id));
         } else {
             node.host().execute(() -> result.accept(failure(id)));
+        }
+        return id;
+    }
+
+    /** Sends a call to no further leader. The call can still take effect if a leader has it in its log. */
+    public void withdraw(long callId) {
+        calls.remove(callId);
+        for (Open each : open.values()) {
+            each.batch()
+                    .commands()
+                    .removeIf(command -> command instanceof QueueCommand.Call call && call.callId() == callId);
         }
     }
 
