@@ -158,10 +158,12 @@ public final class QueueState {
                 nextPosition,
                 QueueSettings.after(nowMillis, Math.min(settings.ttlMillis(), message.ttlMillis())),
                 0);
-        if (ready.count() == 0 || effects.keeps(Promise.OLDEST_FIRST)) {
+        if (ready.count() > 0 && !effects.keeps(Promise.OLDEST_FIRST)) {
+            ready.addFirst(stored);
+        } else if (definition.isQuorum()) {
             ready.add(stored);
         } else {
-            ready.addFirst(stored);
+            ready.addWithoutTimer(stored, nowMillis);
         }
         count(stored);
         effects.stored(stored);
@@ -199,7 +201,7 @@ public final class QueueState {
 
     /** A message expires only at the head of the queue. */
     private void expireBefore(long millis) {
-        for (Stored next = ready.next(); next != null && next.expiresAtMillis() < millis; next = ready.next()) {
+        while (ready.expiryMillis() < millis) {
             remove(ready.take(), Removal.EXPIRED);
         }
     }
@@ -331,6 +333,7 @@ public final class QueueState {
     /** A queue that no longer promises to deliver its dead letters drops the dead letters that it keeps. */
     void configure(Table arguments) {
         settings = QueueSettings.of(definition.kind(), arguments);
+        ready.watchHead();
         lastUsedMillis = nowMillis;
         if (!settings.isAtLeastOnce()) {
             dropTransfers();
@@ -378,10 +381,7 @@ public final class QueueState {
 
     /** {@return when the queue needs a {@link QueueCommand.Tick}, on the wall clock; {@link Long#MAX_VALUE} for never} */
     public long deadlineMillis() {
-        Stored next = ready.next();
-        return isDeleted
-                ? Long.MAX_VALUE
-                : Math.min(unusedAtMillis(), next == null ? Long.MAX_VALUE : next.expiresAtMillis());
+        return isDeleted ? Long.MAX_VALUE : Math.min(unusedAtMillis(), ready.expiryMillis());
     }
 
     /** {@return the dead letters that the queue still keeps, oldest first} */

@@ -10,6 +10,9 @@ abstract sealed class ReadyMessages permits ClassicOrder, QuorumOrder {
     private int count;
     private long bodyBytes;
 
+    /** Until this time on the wall clock, the queue does not see that its head has expired. */
+    private long blindUntilMillis;
+
     final int count() {
         return count;
     }
@@ -30,12 +33,36 @@ abstract sealed class ReadyMessages permits ClassicOrder, QuorumOrder {
 
     /** Adds a message that a consumer has given back. */
     final void giveBack(Stored stored) {
+        watchHead();
         putBack(counted(stored, 1));
     }
 
     /** {@return the next message for a consumer} The queue must not be empty. */
     final Stored take() {
+        watchHead();
         return counted(removeNext(), -1);
+    }
+
+    /**
+     * Adds a new message to a classic queue. RabbitMQ sets no timer for a message that overtakes the head, and keeps the timer of the
+     * old head.
+     */
+    final void addWithoutTimer(Stored stored, long nowMillis) {
+        if (count > 0 && blindUntilMillis <= nowMillis) {
+            blindUntilMillis = expiryMillis();
+        }
+        add(stored);
+    }
+
+    /** Lets the present head expire on time. */
+    final void watchHead() {
+        blindUntilMillis = 0;
+    }
+
+    /** {@return when the queue gives its head up, on the wall clock; {@link Long#MAX_VALUE} for never} */
+    final long expiryMillis() {
+        Stored head = next();
+        return head == null ? Long.MAX_VALUE : Math.max(head.expiresAtMillis(), blindUntilMillis);
     }
 
     private Stored counted(Stored stored, int sign) {

@@ -1,0 +1,67 @@
+package io.embeddedcluster.rabbitmq;
+
+import static io.embeddedcluster.rabbitmq.Clients.body;
+import static io.embeddedcluster.rabbitmq.Clients.consume;
+import static io.embeddedcluster.rabbitmq.Clients.next;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Delivery;
+import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import java.io.IOException;
+import java.util.concurrent.BlockingQueue;
+import org.junit.jupiter.api.Test;
+
+/** A classic queue sets no timer for a message that overtakes its head. */
+@EmbeddedRabbit(
+        nodes = 1,
+        queues = {
+            @RabbitQueue(
+                    name = "waiting",
+                    type = QueueType.CLASSIC,
+                    arguments = {"x-max-priority=9", "x-dead-letter-exchange=", "x-dead-letter-routing-key=due"}),
+            @RabbitQueue(name = "due", type = QueueType.CLASSIC)
+        },
+        scope = RabbitScope.METHOD)
+class PriorityExpiryTest {
+
+    private static void publish(Channel channel, String text, int priority, int ttlMillis) throws IOException {
+        channel.basicPublish(
+                "",
+                "waiting",
+                new AMQP.BasicProperties.Builder()
+                        .priority(priority)
+                        .expiration(Integer.toString(ttlMillis))
+                        .build(),
+                text.getBytes(UTF_8));
+    }
+
+    @Test
+    void overtakingMessageExpiresWithTheOldHead(Channel channel) throws Exception {
+        BlockingQueue<Delivery> due = consume(channel, "due", true);
+        long beginMillis = System.currentTimeMillis();
+        channel.txSelect();
+        publish(channel, "low", 1, 1_500);
+        publish(channel, "high", 9, 1);
+        channel.txCommit();
+
+        assertThat(body(next(due))).isEqualTo("high");
+        assertThat(System.currentTimeMillis() - beginMillis).isGreaterThan(1_400);
+        assertThat(body(next(due))).isEqualTo("low");
+    }
+
+    @Test
+    void getTakesTheOverdueHeadAndLetsTheNextMessageExpire(RabbitCluster rabbit, Channel channel) throws Exception {
+        publish(channel, "low", 1, 600_000);
+        publish(channel, "middle", 5, 0);
+        publish(channel, "high", 9, 0);
+
+        assertThat(channel.messageCount("waiting")).isEqualTo(3);
+        assertThat(channel.basicGet("waiting", true).getBody()).asString(UTF_8).isEqualTo("high");
+        assertThat(rabbit.messages("waiting")).containsExactly("low");
+    }
+}
