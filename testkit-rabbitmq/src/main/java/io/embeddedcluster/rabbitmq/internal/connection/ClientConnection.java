@@ -44,17 +44,23 @@ public final class ClientConnection implements StreamHandler {
     /** How long a node waits for {@code connection.close-ok}. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** A connection that takes no frames stops reading its socket when this many bytes wait. Until then, it notices the end of its socket. */
+    /** A connection that takes no frames stops reading its socket when this many bytes wait. */
     private static final int MOST_WAITING_BYTES = 1 << 20;
 
     /** The node checks twice in each heartbeat timeout, and drops a client that has been silent for two timeouts and more. */
     private static final int MOST_SILENT_CHECKS = 5;
 
+    /** TCP takes one write after the client has closed its socket. The next write fails. */
+    private static final int MOST_LOST_WRITES = 1;
+
     private enum State {
         HEADER,
         FRAMES,
         CLOSING,
+        /** A fault loses all bytes. */
         DEAF,
+        /** After an error that no frame can follow, the node takes no frames until it closes the socket. */
+        REFUSED,
         CLOSED
     }
 
@@ -70,6 +76,7 @@ public final class ClientConnection implements StreamHandler {
     private @Nullable OpenConnection open;
     private Timers.@Nullable Timer timer;
     private int silentChecks;
+    private int lostWriteCount;
     private boolean isServing;
     private boolean isReading = true;
     private boolean hasClientLeft;
@@ -121,7 +128,10 @@ public final class ClientConnection implements StreamHandler {
         while (takesFrames() && serveFrame()) {
             // The next frame follows.
         }
-        if (hasClientLeft && (takesFrames() || open == null || state != State.FRAMES || open.holdsClientBack())) {
+        if (hasClientLeft && (takesFrames() || state != State.FRAMES || lostWriteCount > MOST_LOST_WRITES)) {
+            if (state == State.FRAMES && open != null) {
+                record("client unexpectedly closed TCP connection");
+            }
             close();
         }
         boolean reads = takesFrames() || state == State.DEAF || bytes.sizeBytes() < MOST_WAITING_BYTES;
@@ -142,7 +152,7 @@ public final class ClientConnection implements StreamHandler {
             frame = frames.next(wire.frameMaxBytes());
         } catch (AmqpException broken) {
             fail(broken, 0);
-            becomeDeaf();
+            refuse();
             return false;
         }
         if (frame != null) {
@@ -227,6 +237,7 @@ public final class ClientConnection implements StreamHandler {
                 missHeartbeats();
             } else {
                 connection.inOrder(wire::beat);
+                countWrite();
                 beatLater(connection);
             }
         });
@@ -288,13 +299,13 @@ public final class ClientConnection implements StreamHandler {
                     open == null && error.code() == ReplyCode.ACCESS_REFUSED ? 0 : methodCode));
             after(open == null ? CLOSE_DELAY : CLOSE_TIMEOUT, this::close);
         } else {
-            becomeDeaf();
+            refuse();
         }
     }
 
-    private void becomeDeaf() {
+    private void refuse() {
         if (state != State.CLOSED) {
-            state = State.DEAF;
+            state = State.REFUSED;
             after(CLOSE_DELAY, this::close);
         }
     }
@@ -347,12 +358,17 @@ public final class ClientConnection implements StreamHandler {
         }
     }
 
-    /** The frames that have arrived before the end of the socket still count, also if a fault delays them. */
+    /** A node that holds its client back does not read, so only a heartbeat or a delivery can find the end of the socket. */
+    void countWrite() {
+        if (hasClientLeft && open != null && open.holdsClientBack()) {
+            lostWriteCount++;
+            resume();
+        }
+    }
+
+    /** The frames that have arrived before the end of the socket still count, also if a fault or an alarm delays them. */
     @Override
     public void onClosed(String reason) {
-        if (state == State.FRAMES && open != null) {
-            record("client unexpectedly closed TCP connection");
-        }
         hasClientLeft = true;
         serve();
     }

@@ -253,6 +253,7 @@ final class OpenConnection implements ChannelOwner {
 
     @Override
     public void push(String queue, Runnable step) {
+        socket.countWrite();
         if (wire.stream().isOpen()) {
             outbox.sendMessage(
                     whileOpen(step),
