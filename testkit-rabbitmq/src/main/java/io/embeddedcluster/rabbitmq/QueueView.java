@@ -4,7 +4,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import java.util.List;
 
 /**
- * A queue at one moment.
+ * A queue at one moment. Only {@link RabbitCluster#messageCount(String)} also counts the dead letters that the queue keeps.
  *
  * @param readyCount the messages that wait for a consumer
  * @param leader for a classic queue, its node

@@ -122,7 +122,19 @@ public final class RabbitCluster implements RunningCluster {
                 facts.members().stream().map(this::node).toList());
     }
 
-    /** {@return the bodies of the messages in a queue as UTF-8: first the unacknowledged messages, and then the ready messages in their order} */
+    /** {@return how many messages a queue has: ready, unacknowledged, or kept as a dead letter of the strategy {@code at-least-once}} */
+    public int messageCount(String queue) {
+        return messageCount(virtualHost(), queue);
+    }
+
+    /** {@return how many messages a queue of any virtual host has, as {@link #messageCount(String)} counts them} */
+    public int messageCount(String virtualHost, String queue) {
+        engine.requireOpen();
+        QueueFacts facts = engine.queue(Resource.queue(virtualHost, queue));
+        return facts.readyCount() + facts.unacknowledgedCount() + facts.deadLetterCount();
+    }
+
+    /** {@return the bodies in a queue as UTF-8: the unacknowledged messages, the ready messages in their order, and the kept dead letters} */
     public List<String> messages(String queue) {
         return messages(virtualHost(), queue);
     }

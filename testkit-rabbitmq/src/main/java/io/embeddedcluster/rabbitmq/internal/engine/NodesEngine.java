@@ -191,12 +191,18 @@ public final class NodesEngine extends RabbitEngine {
     @Override
     public QueueFacts queue(Resource name) {
         QueueDefinition queue = definition(name);
-        QueueReader.Led<List<Integer>> counts =
-                askLeader(queue, state -> List.of(state.readyCount(), state.heldCount(), state.consumerCount()));
+        QueueReader.Led<List<Integer>> counts = askLeader(
+                queue,
+                state -> List.of(
+                        state.readyCount(),
+                        state.heldCount(),
+                        state.consumerCount(),
+                        state.transfers().size()));
         return new QueueFacts(
                 counts.answer().get(0),
                 counts.answer().get(1),
                 counts.answer().get(2),
+                counts.answer().get(3),
                 counts.leader(),
                 List.copyOf(queue.members()));
     }

@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.command.Json;
 import io.embeddedcluster.internal.command.NodeNames;
 import io.embeddedcluster.internal.command.RequestChoices;
 import io.embeddedcluster.internal.command.RequestFaultCommands;
-import io.embeddedcluster.rabbitmq.QueueView;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitNodeFaults;
 import io.embeddedcluster.rabbitmq.RabbitRequest;
@@ -63,12 +62,8 @@ final class RabbitCommands {
                 "empty <queue>",
                 1,
                 name -> rabbit.await()
-                        .until("queue " + name.get(0) + " is empty", () -> isEmpty(rabbit.queue(name.get(0)))));
+                        .until("queue " + name.get(0) + " is empty", () -> rabbit.messageCount(name.get(0)) == 0));
         return conditions.run(String.join(" ", words));
-    }
-
-    private static boolean isEmpty(QueueView queue) {
-        return queue.readyCount() + queue.unacknowledgedCount() == 0;
     }
 
     private RabbitRequestFaults requests(String node, String request, List<String> choices) {

@@ -56,6 +56,8 @@ record NodeReport(NodeParts node) {
                 state.readyCount(),
                 "held",
                 state.heldCount(),
+                "dead",
+                state.transfers().size(),
                 "consumers",
                 state.consumerCount(),
                 "active",

@@ -77,6 +77,7 @@ final class QueueEndpoints {
         if (!queue.isQuorum()) {
             return Json.add(entry, "node", Ids.erlangName(queue.home()));
         }
+        leader.ifPresent(known -> Json.add(entry, "messages_dlx", known.deadLetterCount()));
         leader.map(known -> Ids.erlangName(known.node()))
                 .ifPresent(name -> Json.add(entry, "node", name, "leader", name));
         return Json.add(entry, "members", names(queue.members()), "online", names(reports.runningMembers(queue)));

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class Reports {
 
     /** The numbers that the leader of a queue has reported; {@code activeId} is 0 if the queue has no single active consumer. */
-    record Leader(int node, int readyCount, int heldCount, int consumerCount, long activeId) {}
+    record Leader(int node, int readyCount, int heldCount, int deadLetterCount, int consumerCount, long activeId) {}
 
     private final SortedMap<Integer, JsonObject> byNode = new TreeMap<>();
 
@@ -78,6 +78,7 @@ final class Reports {
                 node,
                 member.get("ready").getAsInt(),
                 member.get("held").getAsInt(),
+                member.get("dead").getAsInt(),
                 member.get("consumers").getAsInt(),
                 member.get("active").getAsLong());
     }
@@ -88,9 +89,17 @@ final class Reports {
                 queues.stream().flatMap(queue -> leader(queue).stream()).toList();
         long ready = leaders.stream().mapToLong(Leader::readyCount).sum();
         long held = leaders.stream().mapToLong(Leader::heldCount).sum();
+        long dead = leaders.stream().mapToLong(Leader::deadLetterCount).sum();
         return leaders.isEmpty()
                 ? entry
-                : Json.add(entry, "messages", ready + held, "messages_ready", ready, "messages_unacknowledged", held);
+                : Json.add(
+                        entry,
+                        "messages",
+                        ready + held + dead,
+                        "messages_ready",
+                        ready,
+                        "messages_unacknowledged",
+                        held);
     }
 
     private Stream<JsonObject> all(String kind) {

@@ -427,11 +427,12 @@ public final class QueueState {
         return dispatch.subscribers.activeId();
     }
 
-    /** {@return all messages: first the unacknowledged messages, and then the ready messages in the order in which consumers would get them} */
+    /** {@return all messages: the unacknowledged messages, the ready messages in their order, and the dead letters that the queue keeps} */
     public List<Stored> messages() {
         List<Stored> all =
                 new ArrayList<>(dispatch.held().stream().map(Held::stored).toList());
         all.addAll(ready.all());
+        transfers().forEach(transfer -> all.add(transfer.stored()));
         return all;
     }
 
@@ -471,7 +472,6 @@ public final class QueueState {
     public Set<Long> messageIds() {
         Set<Long> ids = new TreeSet<>();
         messages().forEach(stored -> ids.add(stored.message().id()));
-        transfers().forEach(transfer -> ids.add(transfer.stored().message().id()));
         return ids;
     }
 }

@@ -61,7 +61,7 @@ record NodeAgent(NodeSlot<RealNode> slot, int port) {
                         Optional.of(answer).filter(text -> text.startsWith(OK)).map(NodeAgent::facts)));
     }
 
-    /** The answer has three counts, the leader and the members. The only digits in the name of a node are its number. */
+    /** The answer has four counts, the leader and the members. The only digits in the name of a node are its number. */
     private static QueueFacts facts(String answer) {
         List<Integer> numbers = Pattern.compile("\\d+")
                 .matcher(answer)
@@ -69,7 +69,12 @@ record NodeAgent(NodeSlot<RealNode> slot, int port) {
                 .map(number -> Integer.parseInt(number.group()))
                 .toList();
         return new QueueFacts(
-                numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3), numbers.subList(4, numbers.size()));
+                numbers.get(0),
+                numbers.get(1),
+                numbers.get(2),
+                numbers.get(3),
+                numbers.get(4),
+                numbers.subList(5, numbers.size()));
     }
 
     /** {@return the durable queues without arguments and policies, and for each whether it is a quorum queue} */

@@ -46,14 +46,14 @@ Facts = fun(Queue) ->
                 Modes = [element(3, Each) || Each <- maps:values(rabbit_fifo:query_consumers(State))],
                 {rabbit_fifo:overview(State), length([Mode || Mode <- Modes, Mode =/= undefined])}
             end,
-            {ok, {#{num_ready_messages := Ready, num_checked_out := Held}, Consumers}, {_, Leader} = Id} =
+            {ok, {#{num_ready_messages := Ready, num_checked_out := Held, num_messages := All}, Consumers}, {_, Leader} = Id} =
                 ra:consistent_query(Member(Queue), Count, PatienceMillis),
             {ok, Members, _} = ra:members(Id, PatienceMillis),
-            [Ready, Held, Consumers, Leader | [Node || {_, Node} <- Members]];
+            [Ready, Held, Consumers, All - Ready - Held, Leader | [Node || {_, Node} <- Members]];
         false ->
             [{_, Ready}, {_, Held}, {_, Consumers}] =
                 rabbit_amqqueue:info(Queue, [messages_ready, messages_unacknowledged, consumers]),
-            [Ready, Held, Consumers, node(), node()]
+            [Ready, Held, Consumers, 0, node(), node()]
     end
 end.
 

@@ -29,7 +29,7 @@ class QueueAccountsTest {
     }
 
     private CheckResult check(int readyCount) {
-        return accounts.check(queue -> new QueueFacts(readyCount, 0, 0, 1, List.of(1)));
+        return accounts.check(queue -> new QueueFacts(readyCount, 0, 0, 0, 1, List.of(1)));
     }
 
     private static ClientMethod.Consume consume(boolean isNoAck) {
