@@ -87,6 +87,11 @@ public final class RabbitCluster implements RunningCluster {
         return engine.config().virtualHost();
     }
 
+    /** {@return sentences that can explain a failure, such as the skipped parts of a file} The report of a failed test has them too. */
+    public List<String> warnings() {
+        return engine.plan().warnings();
+    }
+
     /**
      * Returns a node.
      *

@@ -5,9 +5,12 @@ import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.internal.definitions.Accounts;
+import io.embeddedcluster.rabbitmq.internal.definitions.UnsupportedParts;
 import io.embeddedcluster.rabbitmq.internal.engine.ClusterPlan;
-import io.embeddedcluster.rabbitmq.internal.engine.DefinitionsFile;
+import io.embeddedcluster.rabbitmq.internal.engine.ConfigFile;
 import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
+import io.embeddedcluster.rabbitmq.internal.engine.InputFile;
 import io.embeddedcluster.rabbitmq.internal.engine.NodesEngine;
 import io.embeddedcluster.rabbitmq.internal.real.RealRabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
@@ -23,10 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The settings of a cluster, which {@link #start()} starts. {@link RabbitCluster#builder()} makes a builder. Threading: one thread. */
 public final class RabbitClusterBuilder {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RabbitClusterBuilder.class);
     private static final int MOST_PORT = 65_535;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
 
@@ -34,6 +40,8 @@ public final class RabbitClusterBuilder {
     private final List<ClientMethod.DeclareQueue> queues = new ArrayList<>();
     private int nodeCount = 3;
     private Optional<String> definitions = Optional.empty();
+    private ConfigFile configFile = new ConfigFile(Map.of());
+    private boolean skipsUnsupported;
     private boolean hasTls;
     private int port;
     private int httpPort;
@@ -105,7 +113,28 @@ public final class RabbitClusterBuilder {
      * @throws IllegalArgumentException if there is no such resource or file
      */
     public RabbitClusterBuilder definitions(String location) {
-        definitions = Optional.of(DefinitionsFile.read(location));
+        definitions = Optional.of(InputFile.read("definitions", location));
+        return this;
+    }
+
+    /**
+     * Takes the configs of a {@code rabbitmq.conf}. A {@link #config} replaces the line with its name, and {@link #definitions} replaces the
+     * path in {@code load_definitions}.
+     *
+     * @param location a resource of the class path, or else the path of a file
+     * @throws IllegalArgumentException if there is no such resource or file, or if a line is malformed
+     */
+    public RabbitClusterBuilder configFile(String location) {
+        configFile = ConfigFile.read(location);
+        return this;
+    }
+
+    /**
+     * Decides whether the start skips the parts of the {@link #configFile} and the {@link #definitions} that the testkit lacks. By default,
+     * it refuses them. {@link RabbitCluster#warnings()} names each skipped part.
+     */
+    public RabbitClusterBuilder skipUnsupported(boolean skips) {
+        skipsUnsupported = skips;
         return this;
     }
 
@@ -174,13 +203,13 @@ public final class RabbitClusterBuilder {
     /**
      * Starts the nodes, and returns when they serve clients and have their queues.
      *
-     * @throws IllegalArgumentException if RabbitMQ would refuse a queue or the definitions, or if the engine cannot record a history
+     * @throws IllegalArgumentException if the nodes refuse a queue, the config file or the definitions, or if the engine cannot record a history
      * @throws IllegalStateException if a fixed port is taken, or if the machine lacks the program of the engine {@code rabbitmq}
      */
     public RabbitCluster start() {
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
-        ClusterPlan plan =
-                new ClusterPlan(nodeCount, new RabbitConfig(config), queues, definitions, hasTls, port, httpPort);
+        ClusterPlan plan = plan();
+        plan.warnings().forEach(LOG::warn);
         if (engine.orElseGet(() -> EngineChoice.of(defaultSettings)).equals(EngineChoice.REAL)) {
             if (isRecorded) {
                 throw new IllegalArgumentException(
@@ -193,5 +222,29 @@ public final class RabbitClusterBuilder {
             nodes.history().start();
         }
         return RunningClusters.add(new RabbitCluster(nodes));
+    }
+
+    private ClusterPlan plan() {
+        List<String> skipped = new ArrayList<>(configFile.unsupportedNames());
+        if (!skipsUnsupported && !skipped.isEmpty()) {
+            throw new IllegalArgumentException("configFile: the testkit has no " + String.join(", ", skipped)
+                    + " (expected: a file without them, or skipUnsupported)");
+        }
+        if (configFile.loadsDefinitions() && definitions.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "configFile: the file loads definitions from a path of its server (expected: your copy in definitions)");
+        }
+        RabbitConfig all = configFile.with(config);
+        Optional<String> imported =
+                definitions.map(json -> skipsUnsupported ? UnsupportedParts.removeFrom(json, skipped::add) : json);
+        List<String> warnings = new ArrayList<>();
+        if (!skipped.isEmpty()) {
+            warnings.add("The start has skipped what the testkit lacks: " + String.join(", ", skipped));
+        }
+        if (imported.isPresent() && Accounts.changesPassword(imported.get(), all.user(), all.password())) {
+            warnings.add("The definitions change the password of user '" + all.user()
+                    + "', so injected clients cannot log in (expected: this password also in the config default_pass)");
+        }
+        return new ClusterPlan(nodeCount, all, queues, imported, hasTls, port, httpPort, warnings);
     }
 }

@@ -28,7 +28,7 @@ class ArchitectureTest extends ModuleRules {
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
         return resideInAnyPackage("..internal.real", "..internal.launcher")
-                .or(JavaClass.Predicates.simpleName("DefinitionsFile"))
+                .or(JavaClass.Predicates.simpleName("InputFile"))
                 .or(JavaClass.Predicates.simpleName("AmqpClients")); // only reads the port of an injected client
     }
 }

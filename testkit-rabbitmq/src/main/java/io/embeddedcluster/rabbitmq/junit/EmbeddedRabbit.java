@@ -37,6 +37,12 @@ public @interface EmbeddedRabbit {
     /** {@return configs of all nodes, each as {@code key=value}, named as in {@code rabbitmq.conf}} */
     String[] config() default {};
 
+    /** {@return a {@code rabbitmq.conf}, as a resource of the class path or as a path; {@link #config} replaces its lines} */
+    String configFile() default "";
+
+    /** {@return whether the start skips, and names, the parts of the config file and of the definitions that the testkit lacks} */
+    boolean skipUnsupported() default false;
+
     /** {@return whether the nodes record what their clients ask and are answered} */
     boolean history() default false;
 

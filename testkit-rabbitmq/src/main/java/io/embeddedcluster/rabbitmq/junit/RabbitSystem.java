@@ -16,6 +16,7 @@ import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.opentest4j.TestAbortedException;
 
@@ -38,12 +39,16 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
                         .seed(seed)
                         .history(hasHistory)
                         .tls(annotation.tls())
+                        .skipUnsupported(annotation.skipUnsupported())
                         .defaultSettings(settings);
                 if (!annotation.engine().isEmpty()) {
                     builder.engine(annotation.engine());
                 }
                 if (!annotation.definitions().isEmpty()) {
                     builder.definitions(annotation.definitions());
+                }
+                if (!annotation.configFile().isEmpty()) {
+                    builder.configFile(annotation.configFile());
                 }
                 KeyValues.parse("config", annotation.config()).forEach(builder::config);
                 for (RabbitQueue queue : annotation.queues()) {
@@ -95,13 +100,13 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
     /** The report shows only the end of the journal, but a refused client often explains the whole failure. */
     @Override
     public String details(RabbitCluster rabbit) {
-        return rabbit.journal().entries().stream()
+        Stream<String> refusals = rabbit.journal().entries().stream()
                 .filter(entry -> entry.kind().equals("protocol-refused"))
                 .map(entry ->
                         "A node has refused a connection: " + entry.detail().replaceFirst("^peer=.*? reason=", ""))
                 .distinct()
-                .limit(MOST_REFUSALS)
-                .collect(Collectors.joining("\n"));
+                .limit(MOST_REFUSALS);
+        return Stream.concat(rabbit.warnings().stream(), refusals).collect(Collectors.joining("\n"));
     }
 
     @Override

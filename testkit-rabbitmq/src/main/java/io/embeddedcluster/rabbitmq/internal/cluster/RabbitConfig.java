@@ -7,9 +7,14 @@ import io.embeddedcluster.internal.config.ConfigType;
 import io.embeddedcluster.internal.config.ConfigValues;
 import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.rabbitmq.internal.topology.VirtualHost;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The settings of all nodes, with their names in {@code rabbitmq.conf}. Immutable.
@@ -28,6 +33,8 @@ public final class RabbitConfig {
     public static final int LEAST_FRAME_BYTES = 8_192;
 
     private static final String WATERMARK = "vm_memory_high_watermark.absolute";
+    private static final Pattern SIZE =
+            Pattern.compile("(\\d+)([KMGTP](?:B|b|i|iB|IB)|[kmgtp]i?b|k(?:B|i|iB)|[kKmMgGpP])");
     private static final int MOST_INT16 = 65_535;
     private static final int MOST_MESSAGE_BYTES = 64 << 20;
     private static final SortedMap<String, ConfigDefinition> DEFINITIONS = definitions();
@@ -40,7 +47,27 @@ public final class RabbitConfig {
      * @throws IllegalArgumentException if a name is unknown or a value is not allowed
      */
     public RabbitConfig(Map<String, String> explicit) {
-        this.values = ConfigValues.of("RabbitMQ", DEFINITIONS, explicit);
+        Map<String, String> plain = new TreeMap<>(explicit);
+        plain.computeIfPresent(WATERMARK, (name, size) -> inBytes(size));
+        this.values = ConfigValues.of("RabbitMQ", DEFINITIONS, plain);
+    }
+
+    /** As in RabbitMQ, {@code 1GB} is a power of 1,000, and {@code 1GiB} is a power of 1,024. Any other text stays as it is. */
+    private static String inBytes(String size) {
+        Matcher parts = SIZE.matcher(size);
+        if (!parts.matches()) {
+            return size;
+        }
+        String unit = parts.group(2).toLowerCase(Locale.ROOT);
+        return BigInteger.valueOf(unit.contains("i") ? 1_024 : 1_000)
+                .pow("kmgtp".indexOf(unit.charAt(0)) + 1)
+                .multiply(new BigInteger(parts.group(1)))
+                .toString();
+    }
+
+    /** {@return whether the nodes have a setting with this name} */
+    public static boolean has(String name) {
+        return DEFINITIONS.containsKey(name);
     }
 
     private static SortedMap<String, ConfigDefinition> definitions() {

@@ -70,10 +70,25 @@ public final class Accounts {
         return "rabbit_password_hashing_" + algorithm.replace("-", "").toLowerCase(Locale.ROOT);
     }
 
-    static void requireNoLimits(Fields fields, String owners) {
-        if (fields.get("limits")
+    /** {@return whether a file gives a user another password than this password} False for a broken file, which its import refuses. */
+    public static boolean changesPassword(String json, String name, String password) {
+        try {
+            return Fields.parse(json).objects("users").stream()
+                    .filter(entry -> entry.text("name").equals(name))
+                    .anyMatch(entry -> !user(entry).hasPassword(password));
+        } catch (InvalidInputException broken) {
+            return false;
+        }
+    }
+
+    static boolean hasLimits(Fields fields) {
+        return fields.get("limits")
                 .filter(limits -> !List.of("{}", "[]").contains(limits.toString()))
-                .isPresent()) {
+                .isPresent();
+    }
+
+    static void requireNoLimits(Fields fields, String owners) {
+        if (hasLimits(fields)) {
             throw InvalidInputException.lacking("limits of " + owners);
         }
     }

@@ -31,8 +31,12 @@ public final class Declarations {
                 arguments);
     }
 
+    static boolean isStream(String queueType) {
+        return queueType.equals("stream") || queueType.equals("rabbit_stream_queue");
+    }
+
     static void requireNoStream(String queueType) {
-        if (queueType.equals("stream") || queueType.equals("rabbit_stream_queue")) {
+        if (isStream(queueType)) {
             throw InvalidInputException.lacking("streams (expected: the queue type classic or quorum)");
         }
     }

@@ -61,7 +61,7 @@ public final class Policies {
                             true,
                             atLeast(1).and(atLeast(3).negate()))),
             Map.entry("target-group-size", new Setting("qq target count value", true, atLeast(1))));
-    private static final List<String> OF_STREAMS =
+    static final List<String> OF_STREAMS =
             List.of("max-age", "stream-max-segment-size-bytes", "stream-filter-size-bytes", "initial-cluster-size");
     private static final List<String> TARGETS =
             List.of("queues", "classic_queues", "quorum_queues", "exchanges", "all");

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param hasTls whether clients of AMQP must use TLS
  * @param firstPort the AMQP port of the first node; 0 for any free port
  * @param firstHttpPort the port of the first node's management API; 0 for any free port
+ * @param warnings what a user may not expect of the given files
  */
 public record ClusterPlan(
         int nodeCount,
@@ -21,11 +22,13 @@ public record ClusterPlan(
         Optional<String> definitions,
         boolean hasTls,
         int firstPort,
-        int firstHttpPort) {
+        int firstHttpPort,
+        List<String> warnings) {
 
-    /** Copies the queues. */
+    /** Copies the lists. */
     public ClusterPlan {
         queues = List.copyOf(queues);
+        warnings = List.copyOf(warnings);
     }
 
     /** {@return the port for the management API of the node with this number; 0 for any free port} */

@@ -37,6 +37,14 @@ public final class RabbitOptions implements LaunchedSystem {
             description = "A config of all nodes, named as in rabbitmq.conf; repeatable.")
     private Map<String, String> config = new LinkedHashMap<>();
 
+    @Option(names = "--config-file", paramLabel = "<file>", description = "A rabbitmq.conf for all nodes.")
+    private @Nullable String configFile;
+
+    @Option(
+            names = "--skip-unsupported",
+            description = "Skips, and names, the parts of the config file and the definitions that the testkit lacks.")
+    private boolean skipsUnsupported;
+
     @Option(names = "--tls", description = "Clients of AMQP must use TLS.")
     private boolean hasTls;
 
@@ -71,13 +79,20 @@ public final class RabbitOptions implements LaunchedSystem {
     }
 
     private RabbitClusterBuilder builder() {
-        RabbitClusterBuilder builder =
-                RabbitCluster.builder().nodes(nodeCount).tls(hasTls).port(port).httpPort(httpPort);
+        RabbitClusterBuilder builder = RabbitCluster.builder()
+                .nodes(nodeCount)
+                .tls(hasTls)
+                .port(port)
+                .httpPort(httpPort)
+                .skipUnsupported(skipsUnsupported);
         if (engine != null) {
             builder.engine(engine);
         }
         if (definitions != null) {
             builder.definitions(definitions);
+        }
+        if (configFile != null) {
+            builder.configFile(configFile);
         }
         config.forEach(builder::config);
         for (String queue : queues) {

@@ -12,30 +12,31 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Reads the text of the definitions that a test names. */
-public final class DefinitionsFile {
+/** Reads the text of a file that a test names. */
+public final class InputFile {
 
     private static final String CLASS_PATH = "classpath:";
 
-    private DefinitionsFile() {}
+    private InputFile() {}
 
     /**
      * Returns the text of a resource of the class path, or else of a file.
      *
+     * @param setting names the file in an error
      * @throws IllegalArgumentException if there is no such resource or file, or if it has no text
      */
-    public static String read(String location) {
+    public static String read(String setting, String location) {
         try (InputStream bytes = open(location);
                 Reader reader = SavedText.reader(bytes, StandardCharsets.UTF_8)) {
             StringWriter text = new StringWriter();
             reader.transferTo(text);
             if (text.toString().indexOf(SavedText.UNREADABLE) >= 0) {
-                throw new IllegalArgumentException("definitions: " + location + " (expected: text in UTF-8)");
+                throw new IllegalArgumentException(setting + ": " + location + " (expected: text in UTF-8)");
             }
             return text.toString();
         } catch (IOException | InvalidPathException e) {
             throw new IllegalArgumentException(
-                    "definitions: " + location + " (expected: a resource of the class path, or a readable file from "
+                    setting + ": " + location + " (expected: a resource of the class path, or a readable file from "
                             + Path.of("").toAbsolutePath() + ")",
                     e);
         }
@@ -44,7 +45,7 @@ public final class DefinitionsFile {
     private static InputStream open(String location) throws IOException {
         String name = location.startsWith(CLASS_PATH) ? location.substring(CLASS_PATH.length()) : location;
         ClassLoader loader = Objects.requireNonNullElse(
-                Thread.currentThread().getContextClassLoader(), DefinitionsFile.class.getClassLoader());
+                Thread.currentThread().getContextClassLoader(), InputFile.class.getClassLoader());
         URL resource = name.isEmpty() ? null : loader.getResource(name.startsWith("/") ? name.substring(1) : name);
         return resource != null ? resource.openStream() : Files.newInputStream(Path.of(location));
     }
