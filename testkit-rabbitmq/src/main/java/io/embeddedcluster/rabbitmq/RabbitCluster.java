@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A running RabbitMQ cluster in this JVM. Clients of AMQP 0-9-1 connect over TCP on the loopback address.
@@ -87,9 +88,13 @@ public final class RabbitCluster implements RunningCluster {
         return engine.config().virtualHost();
     }
 
-    /** {@return sentences that can explain a failure, such as the skipped parts of a file} The report of a failed test has them too. */
+    /** {@return sentences that can explain a failure, such as the skipped parts of a file, or a full heap} The report of a failed test has them too. */
     public List<String> warnings() {
-        return engine.plan().warnings();
+        Stream<String> ofMemory = journal().entries().stream()
+                .filter(entry -> entry.kind().equals("memory-full"))
+                .limit(1)
+                .map(entry -> entry.detail().replace("reason=", "A node has blocked all publishers, because "));
+        return Stream.concat(engine.plan().warnings().stream(), ofMemory).toList();
     }
 
     /**

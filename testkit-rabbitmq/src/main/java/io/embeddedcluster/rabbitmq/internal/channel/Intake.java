@@ -62,7 +62,7 @@ record Intake(Envelope message, Table headers) {
         if (ttlMillis != Envelope.FOR_EVER) {
             properties = properties.with(Property.EXPIRATION, FieldValue.of(Long.toString(ttlMillis)));
         }
-        Envelope message = new Envelope(
+        Envelope message = Envelope.of(new Envelope.Parts(
                 guard.node().ids().next(),
                 name.name(),
                 keys,
@@ -74,7 +74,7 @@ record Intake(Envelope message, Table headers) {
                 properties.octet(Property.DELIVERY_MODE, 0) == PERSISTENT,
                 ttlMillis,
                 false,
-                0);
+                0));
         message.allKeys().forEach(key -> guard.requireTopic(Permission.Access.WRITE, exchange, key));
         properties.text(Property.USER_ID).ifPresent(claimed -> requireUser(claimed, guard));
         return new Intake(message, properties.headers());

@@ -35,9 +35,17 @@ final class Publishing {
 
     private long uncommittedBytes;
 
+    /** The ledger keeps the publisher of each message, so the messages share one object. */
+    private MessageWatcher.Publisher publisher;
+
     Publishing(Channel channel) {
         this.channel = channel;
         this.node = channel.broker.node();
+        this.publisher = publisherOf(channel, false);
+    }
+
+    private static MessageWatcher.Publisher publisherOf(Channel channel, boolean asksForConfirm) {
+        return new MessageWatcher.Publisher(channel.id, channel.owner.login().client(), asksForConfirm);
     }
 
     boolean hasConfirms() {
@@ -53,6 +61,7 @@ final class Publishing {
             throw ReplyCode.PRECONDITION_FAILED.because("cannot switch from tx to confirm mode");
         }
         confirms = confirms == null ? new Confirms(channel, this::answered) : confirms;
+        publisher = publisherOf(channel, true);
         turn.reply(ServerMethod.Fixed.CONFIRM_SELECT_OK);
     }
 
@@ -61,6 +70,7 @@ final class Publishing {
             throw ReplyCode.PRECONDITION_FAILED.because("cannot switch from confirm to tx mode");
         }
         uncommitted = uncommitted == null ? new ArrayList<>() : uncommitted;
+        publisher = publisherOf(channel, true);
         turn.reply(ServerMethod.Fixed.TX_SELECT_OK);
     }
 
@@ -133,11 +143,9 @@ final class Publishing {
 
     private void send(Publication publication, Runnable whenEnded) {
         Envelope message = publication.message;
-        MessageWatcher.Publisher publisher = new MessageWatcher.Publisher(
-                channel.id, channel.owner.login().client(), hasConfirms() || isTransactional());
         publication.isRefused = publication.request.twist() == Request.Twist.REFUSED;
         if (!publication.isRefused && !channel.broker.replies().send(message) && publication.queues.isEmpty()) {
-            noRoute(publication, publisher);
+            noRoute(publication);
         }
         node.watcher().published(message, publisher, publication.queues);
         publication.openCount = 1;
@@ -155,7 +163,7 @@ final class Publishing {
     }
 
     /** The client gets a mandatory message back before its confirm. */
-    private void noRoute(Publication publication, MessageWatcher.Publisher publisher) {
+    private void noRoute(Publication publication) {
         Envelope message = publication.message;
         if (((ClientMethod.Publish) publication.request.method()).isMandatory()) {
             channel.owner.inOrder(

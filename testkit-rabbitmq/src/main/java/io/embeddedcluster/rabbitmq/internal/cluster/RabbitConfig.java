@@ -173,4 +173,13 @@ public final class RabbitConfig {
     public long memoryWatermarkBytes(int nodeCount) {
         return values.longValue(WATERMARK) / (explicit().containsKey(WATERMARK) ? 1 : nodeCount);
     }
+
+    /** {@return the limit of {@link #memoryWatermarkBytes} in words, with the way to raise it} */
+    public String watermarkInWords(int nodeCount) {
+        long bytes = memoryWatermarkBytes(nodeCount);
+        return explicit().containsKey(WATERMARK)
+                ? "the " + bytes + " bytes of " + WATERMARK + " (expected: a consumer, or a higher value)"
+                : "its " + (bytes >> 20)
+                        + " MB of this JVM's heap (expected: a consumer, fewer nodes, or a larger heap: -Xmx, or maxHeapSize in Gradle, whose default is 512 MB)";
+    }
 }

@@ -9,8 +9,8 @@ public final class RabbitVocabulary implements Vocabulary {
     @Override
     public Set<String> kinds() {
         return Vocabulary.words("""
-                alarm-cleared alarm-raised channel-closed connection-blocked connection-closed consumer-cancelled node-disk-failed
-                node-down node-ready node-up protocol-refused queue-deleted queue-leader-elected
+                alarm-cleared alarm-raised channel-closed connection-blocked connection-closed consumer-cancelled memory-full
+                node-disk-failed node-down node-ready node-up protocol-refused queue-deleted queue-leader-elected
                 """);
     }
 }

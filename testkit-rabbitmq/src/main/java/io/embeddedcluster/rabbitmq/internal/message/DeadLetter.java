@@ -41,7 +41,7 @@ public record DeadLetter(Envelope message, Table headers, List<Table> deaths) {
         Content content = new Content(
                 properties.without(Property.EXPIRATION).withHeaders(headers).toBytes(),
                 old.content().body());
-        Envelope message = new Envelope(
+        Envelope message = Envelope.of(new Envelope.Parts(
                 id,
                 death.exchange(),
                 death.key().map(List::of).orElse(old.keys()),
@@ -51,7 +51,7 @@ public record DeadLetter(Envelope message, Table headers, List<Table> deaths) {
                 old.isPersistent(),
                 Envelope.FOR_EVER,
                 true,
-                old.failedCount());
+                old.failedCount()));
         return new DeadLetter(message, headers, deaths);
     }
 

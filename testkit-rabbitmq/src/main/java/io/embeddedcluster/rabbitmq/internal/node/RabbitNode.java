@@ -48,6 +48,7 @@ public final class RabbitNode implements NodeProgram {
     private final ManagementApi management;
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private State state = State.STARTING;
+    private boolean isFull;
 
     /** Makes a node that has not started. */
     public RabbitNode(Host host, NodeSetup setup) {
@@ -126,8 +127,21 @@ public final class RabbitNode implements NodeProgram {
     public void checkAlarms() {
         Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
         alarms.addAll(node.setup().raisedAlarms().get());
-        if (queues.all().stream().mapToLong(queue -> queue.state().heapBytes()).sum()
-                >= node.config().memoryWatermarkBytes(node.setup().nodeCount())) {
+        boolean wasFull = isFull;
+        isFull = queues.all().stream()
+                        .mapToLong(queue -> queue.state().heapBytes())
+                        .sum()
+                >= node.config().memoryWatermarkBytes(node.setup().nodeCount());
+        if (isFull && !wasFull) {
+            node.host()
+                    .journal()
+                    .record(
+                            "memory-full",
+                            "reason=its messages fill "
+                                    + node.config()
+                                            .watermarkInWords(node.setup().nodeCount()));
+        }
+        if (isFull) {
             alarms.add(Alarm.MEMORY);
         }
         node.alarms().set(alarms);

@@ -35,7 +35,7 @@ public final class QueueState {
     private static final double SHARE_TO_RESUME = 0.8;
 
     /** A message needs about this much heap beside its content. */
-    private static final int OVERHEAD_BYTES = 700;
+    private static final int OVERHEAD_BYTES = 400;
 
     /** The content is in the queue and on the disk, whose files reserve space to grow. */
     private static final int COPY_COUNT = 3;
@@ -390,9 +390,7 @@ public final class QueueState {
     }
 
     private static long heapBytes(Envelope message) {
-        return (long) COPY_COUNT
-                        * (message.bodyBytes() + message.content().properties().remaining())
-                + OVERHEAD_BYTES;
+        return (long) COPY_COUNT * message.sizeBytes() + OVERHEAD_BYTES;
     }
 
     /** {@return about how much heap the messages need} */

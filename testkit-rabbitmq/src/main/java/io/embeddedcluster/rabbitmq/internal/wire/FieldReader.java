@@ -90,6 +90,18 @@ public final class FieldReader {
         return take(Integer.toUnsignedLong(int32()));
     }
 
+    /** Passes bytes that have their length before them, and returns the index of this length in the {@link #source}. */
+    public int skipBytes() {
+        int index = in.position();
+        bytes();
+        return index;
+    }
+
+    /** {@return all bytes of this reader} The caller must read them only by their indexes. */
+    public ByteBuffer source() {
+        return in;
+    }
+
     /** {@return a view of all bytes that are left} */
     public ByteBuffer rest() {
         return take(in.remaining());

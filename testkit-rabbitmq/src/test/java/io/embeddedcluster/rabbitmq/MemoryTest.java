@@ -1,0 +1,68 @@
+package io.embeddedcluster.rabbitmq;
+
+import static io.embeddedcluster.rabbitmq.Clients.send;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The heap that messages need. Other tests would disturb the measurement. */
+@Isolated
+class MemoryTest {
+
+    private static final int MESSAGE_COUNT = 30_000;
+    private static final int MESSAGES_OF_A_COMMIT = 100;
+
+    @Test
+    @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"), config = "vm_memory_high_watermark.absolute=1kB")
+    void warningNamesTheLimitThatBlocksPublishers(RabbitCluster rabbit, Channel channel) throws Exception {
+        assertThat(rabbit.warnings()).isEmpty();
+        send(channel, "orders", "x".repeat(1_000));
+
+        rabbit.await().until("a warning", () -> !rabbit.warnings().isEmpty());
+        assertThat(rabbit.warnings().get(0))
+                .startsWith("A node has blocked all publishers, because its messages fill the 1000 bytes");
+        assertThat(new RabbitConfig(Map.of()).watermarkInWords(3)).contains("MB of this JVM's heap", "-Xmx");
+    }
+
+    @Test
+    @Tag("slow")
+    @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
+    void smallMessageOfAQuorumQueueNeedsLittleHeap(Channel channel) throws IOException {
+        channel.txSelect();
+        publish(channel, MESSAGES_OF_A_COMMIT);
+        long beforeBytes = usedBytes();
+
+        publish(channel, MESSAGE_COUNT);
+
+        assertThat((usedBytes() - beforeBytes) / MESSAGE_COUNT).isLessThanOrEqualTo(450);
+    }
+
+    private static void publish(Channel channel, int count) throws IOException {
+        for (int number = 1; number <= count; number++) {
+            send(channel, "orders", "x".repeat(100));
+            if (number % MESSAGES_OF_A_COMMIT == 0) {
+                channel.txCommit();
+            }
+        }
+    }
+
+    /** A single collection can leave some garbage in its place. */
+    private static long usedBytes() {
+        long leastBytes = Long.MAX_VALUE;
+        for (int i = 0; i < 4; i++) {
+            System.gc();
+            leastBytes = Math.min(
+                    leastBytes,
+                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+        }
+        return leastBytes;
+    }
+}
