@@ -75,8 +75,7 @@ class TokensTest {
 
     @Test
     void tokensWorkBesideAnotherFirstMechanismButOnlyInTheirOwnCluster() throws Exception {
-        try (Cluster other =
-                builder("PLAIN,OAUTHBEARER").seed(cluster.seed() + 1).start()) {
+        try (Cluster other = builder("PLAIN,OAUTHBEARER").seed(cluster.seed()).start()) {
             assertThat(other.clientProperties()).containsEntry("sasl.mechanism", "PLAIN");
             String token = other.users().tokens().issue("orders");
             describeOrders(other.users().tokens().clientProperties(token));

@@ -32,8 +32,9 @@ public final class ConfigValues implements ConfigReader {
         given.forEach((name, text) -> {
             ConfigDefinition definition = definitions.get(name);
             if (definition == null) {
-                throw new IllegalArgumentException("Unknown " + kind + " config name: " + name + " (value " + text
-                        + "; expected: one such as " + SimilarNames.of(name, definitions.keySet()) + ")");
+                throw new IllegalArgumentException(
+                        "Unknown " + kind + " config name: " + name + " (value " + ShownConfigs.value(name, text)
+                                + "; expected: one such as " + SimilarNames.of(name, definitions.keySet()) + ")");
             }
             try {
                 definition.parse(text);

@@ -90,7 +90,7 @@ final class NodeSpecs {
         brokerConfigs.byId().values().forEach(release::check);
         this.users = new Users(plan.access().users());
         this.mechanism = SaslMechanism.commonTo(brokerConfigs);
-        this.tokens = plan.access().hasLogin() && offersTokens() ? tokens(seed) : null;
+        this.tokens = plan.access().hasLogin() && offersTokens() ? tokens() : null;
         requireSameAuthorizer();
         this.quorumConfig = QuorumConfig.of(plan.quorumConfig());
         this.outsideServers = plan.isQuorumOutside()
@@ -202,9 +202,10 @@ final class NodeSpecs {
         return configs.stream().anyMatch(config -> SaslMechanism.enabled(config).contains(SaslMechanism.OAUTHBEARER));
     }
 
-    private static SignedTokens tokens(long seed) {
+    /** The key does not depend on the seed of the cluster, because two clusters with one seed must refuse each other's tokens. */
+    private static SignedTokens tokens() {
         byte[] key = new byte[SignedTokens.KEY_BYTES];
-        new RandomStreams(seed).stream("token-key").nextBytes(key);
+        new RandomStreams(LiveNodes.seedFor(0)).stream("token-key").nextBytes(key);
         return new SignedTokens(key);
     }
 

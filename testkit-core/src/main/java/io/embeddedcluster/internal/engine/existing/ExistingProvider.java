@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.existing;
 
 import io.embeddedcluster.internal.config.PropertiesFile;
+import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.EngineProvider;
@@ -59,9 +60,10 @@ public final class ExistingProvider implements EngineProvider {
 
     private static void requireNoConfigs(ClusterPlan plan) {
         if (!plan.brokerConfig().isEmpty() || !plan.quorumConfig().isEmpty()) {
-            throw new IllegalArgumentException("brokerConfig: " + plan.brokerConfig() + ", quorumConfig: "
-                    + plan.quorumConfig() + " (expected: none of them, because engine " + NAME
-                    + " does not configure the servers)");
+            throw new IllegalArgumentException(
+                    "brokerConfig: " + ShownConfigs.all(plan.brokerConfig()) + ", quorumConfig: "
+                            + ShownConfigs.all(plan.quorumConfig()) + " (expected: none of them, because engine " + NAME
+                            + " does not configure the servers)");
         }
     }
 

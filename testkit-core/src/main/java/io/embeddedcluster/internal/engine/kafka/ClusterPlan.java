@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
 import java.util.Collections;
@@ -109,8 +110,9 @@ public record ClusterPlan(
             throw new IllegalArgumentException("brokers: 0, but topics are asked for (expected: at least 1 broker)");
         }
         if (brokers == 0 && (!brokerConfig.isEmpty() || brokerPortBase != 0)) {
-            throw new IllegalArgumentException("brokers: 0, but brokerConfig: " + brokerConfig + ", brokerPortBase: "
-                    + brokerPortBase + " (expected: at least 1 broker, or neither of these settings)");
+            throw new IllegalArgumentException(
+                    "brokers: 0, but brokerConfig: " + ShownConfigs.all(brokerConfig) + ", brokerPortBase: "
+                            + brokerPortBase + " (expected: at least 1 broker, or neither of these settings)");
         }
         if (brokers == 0 && !access.isOpen()) {
             throw new IllegalArgumentException("brokers: 0, but security: " + access.protocol()
@@ -158,7 +160,7 @@ public record ClusterPlan(
             throw new IllegalArgumentException("brokers: 0, and the quorum is outside (expected: at least 1 broker)");
         }
         if (quorum != 0 || !quorumConfig.isEmpty() || quorumPortBase != 0) {
-            throw new IllegalArgumentException("quorum: " + quorum + ", quorumConfig: " + quorumConfig
+            throw new IllegalArgumentException("quorum: " + quorum + ", quorumConfig: " + ShownConfigs.all(quorumConfig)
                     + ", quorumPortBase: " + quorumPortBase
                     + " (expected: none of them, because quorumConnectString names a quorum outside of this cluster)");
         }

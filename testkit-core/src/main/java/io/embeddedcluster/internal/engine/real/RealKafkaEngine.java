@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -136,7 +137,7 @@ final class RealKafkaEngine extends AdminEngine {
     private static void requireNoZooKeeper(String name, ClusterPlan plan) {
         if (plan.brokers() == 0 || plan.observers() > 0 || !plan.quorumConfig().isEmpty()) {
             throw new IllegalArgumentException("brokers: " + plan.brokers() + ", observers: " + plan.observers()
-                    + ", quorumConfig: " + plan.quorumConfig()
+                    + ", quorumConfig: " + ShownConfigs.all(plan.quorumConfig())
                     + " (expected: at least one broker and neither of the others, because the quorum nodes of engine "
                     + name + " are Kafka's controllers and not ZooKeeper servers)");
         }

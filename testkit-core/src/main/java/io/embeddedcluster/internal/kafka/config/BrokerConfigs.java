@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.config;
 
+import io.embeddedcluster.internal.config.ShownConfigs;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,21 +48,23 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         ids.forEach(id -> ofEach.put(id, new TreeMap<>(ofAll)));
         config.forEach((key, value) -> {
             if (key.endsWith(ListenerConfigs.LISTENERS) || key.endsWith(ListenerConfigs.PROTOCOLS)) {
-                throw new IllegalArgumentException(
-                        "brokerConfig: " + key + "=" + value
-                                + " (expected: none, because security and extraListeners decide which listeners the brokers have)");
+                throw refusal(
+                        key,
+                        value,
+                        "none, because security and extraListeners decide which listeners the brokers have");
             }
             Matcher ofOne = OF_ONE.matcher(key);
             if (ofOne.matches()) {
                 Map<String, String> its = ofEach.get(Integer.valueOf(ofOne.group(1)));
                 if (its == null) {
-                    throw new IllegalArgumentException("brokerConfig: " + key + "=" + value
-                            + " (expected: broker-" + ids.get(0) + " to broker-" + ids.get(ids.size() - 1)
-                            + " before a config's name)");
+                    throw refusal(
+                            key,
+                            value,
+                            "broker-" + ids.get(0) + " to broker-" + ids.get(ids.size() - 1)
+                                    + " before a config's name");
                 }
                 if (ofOne.group(2).startsWith("ssl.")) {
-                    throw new IllegalArgumentException(
-                            "brokerConfig: " + key + "=" + value + " (expected: the same value for all brokers)");
+                    throw refusal(key, value, "the same value for all brokers");
                 }
                 its.put(ofOne.group(2), value);
             }
@@ -76,6 +79,11 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
             }
         }
         return new BrokerConfigs(byId, BrokerConfig.of(ofAll));
+    }
+
+    private static IllegalArgumentException refusal(String key, String value, String expected) {
+        return new IllegalArgumentException(
+                "brokerConfig: " + key + "=" + ShownConfigs.value(key, value) + " (expected: " + expected + ")");
     }
 
     private static Map<String, String> withOneSessionTimeout(Map<String, String> asSet) {
