@@ -43,7 +43,9 @@ public final class KeyspaceEvents {
         boolean isLast = EventNames.isListMove(command);
         ended.sort(Comparator.comparing(change -> isSource(change, call) == isLast));
         for (Change change : ended) {
-            boolean exists = databases.get(change.database).find(change.key).isPresent();
+            // observed: SET stores a key whose time is over. The key expires later, so this lookup must not delete it.
+            boolean exists =
+                    databases.get(change.database).missing(List.of(change.key)).isEmpty();
             EventNames.of(command, call, isSource(change, call), exists)
                     .forEach(event -> publish(change.database, change.key, event));
         }
