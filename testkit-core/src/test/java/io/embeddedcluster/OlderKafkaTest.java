@@ -10,16 +10,20 @@ import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,6 +160,41 @@ class OlderKafkaTest {
                     .get());
 
             assertThat(failure == null).isEqualTo(isAccepted);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4.3, late", "4.4, early"})
+    void aShareGroupSkipsTheFirstRecordsOfAnAddedPartitionUpToFourThree(String release, String first) throws Exception {
+        try (Cluster cluster = start(release);
+                Admin admin = Admin.create(cluster.clientProperties());
+                KafkaProducer<String, String> producer = new KafkaProducer<>(
+                        cluster.clientProperties(), new StringSerializer(), new StringSerializer());
+                KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
+                        client(cluster, Map.of("group.id", "billing")),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            admin.alterShareGroupOffsets("billing", Map.of(new TopicPartition("orders", 0), 0L))
+                    .all()
+                    .get();
+            admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+            producer.send(new ProducerRecord<>("orders", 1, null, "early")).get();
+
+            consumer.subscribe(List.of("orders"));
+            ConsumerRecords<String, String> records = Awaitility.await("the first records")
+                    .atMost(Duration.ofSeconds(60))
+                    .pollInSameThread()
+                    .until(
+                            () -> {
+                                producer.send(new ProducerRecord<>("orders", 1, null, "late"))
+                                        .get();
+                                return consumer.poll(Duration.ofMillis(100));
+                            },
+                            polled -> !polled.isEmpty());
+
+            assertThat(records.iterator().next().value()).isEqualTo(first);
         }
     }
 

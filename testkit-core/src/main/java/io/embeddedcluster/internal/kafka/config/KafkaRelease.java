@@ -134,6 +134,11 @@ public final class KafkaRelease {
         return isSince("4.4");
     }
 
+    /** {@return whether a share group reads an added partition from offset 0; otherwise {@code share.auto.offset.reset} decides} */
+    public boolean sharesAddedPartitionsFromZero() {
+        return isSince("4.4");
+    }
+
     /** {@return whether the host of an ACL can be a range of addresses; otherwise a range is a text that matches no client} */
     public boolean hasAclRanges() {
         return isSince("4.4");

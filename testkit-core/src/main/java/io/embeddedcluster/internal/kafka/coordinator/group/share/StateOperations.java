@@ -54,10 +54,14 @@ public final class StateOperations {
             change.raiseEpoch(); // fences the request of the former attempt, which may still be under way
         }
         Map<SharePartitionKey, Long> startOffsets = new LinkedHashMap<>();
-        // observed: a new partition of a known topic begins at 0, so that the group misses none of its records
+        // KAFKA-20742: a new partition of a known topic begins at 0, so that the group misses none of its records
+        boolean isFromZero = broker.config().release().sharesAddedPartitionsFromZero();
         keys(missing)
                 .forEach(key -> startOffsets.put(
-                        key, known.initialized().partitions().containsKey(key.topicId()) ? 0L : ShareState.UNSET));
+                        key,
+                        isFromZero && known.initialized().partitions().containsKey(key.topicId())
+                                ? 0L
+                                : ShareState.UNSET));
         inTurn(
                 result -> {},
                 (Consumer<Result<Map<SharePartitionKey, ErrorCode>>> done) -> initialize(change, startOffsets, done));
