@@ -12,16 +12,19 @@ import io.embeddedcluster.internal.kafka.wire.Records;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +112,36 @@ class StoppedBrokerTest {
 
             assertThat(cluster.topic("orders").partition(0).replicas()).hasSize(3);
             assertThat(cluster.records("orders")).hasSize(2);
+        }
+    }
+
+    @Test
+    void aStoppedBrokerIsListedAsFencedAlsoByBrokersThatHaveNotSeenItRun() {
+        try (Cluster cluster = withOneStopped(Cluster.builder())) {
+            awaitFenced(cluster, cluster.broker(3).address());
+
+            List<Broker> others = List.of(cluster.broker(1), cluster.broker(2));
+            others.forEach(Broker::shutdown);
+            others.forEach(Broker::start);
+            awaitFenced(cluster, cluster.broker(3).address());
+
+            cluster.broker(3).start();
+            awaitFenced(cluster);
+        }
+    }
+
+    private static void awaitFenced(Cluster cluster, String... addresses) {
+        Awaitility.await("the fenced brokers")
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(() -> assertThat(fencedAddresses(cluster)).containsExactly(addresses));
+    }
+
+    private static List<String> fencedAddresses(Cluster cluster) throws Exception {
+        try (Admin admin = Admin.create(cluster.clientProperties())) {
+            return admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true)).nodes().get().stream()
+                    .filter(node -> node.isFenced())
+                    .map(node -> node.host() + ":" + node.port())
+                    .toList();
         }
     }
 

@@ -244,7 +244,14 @@ public final class BrokerNode {
                 new LoginHandlers(host),
                 new ShareHandlers(shares),
                 new RecordHandlers(host, config, image, replicas, delayed, verifier, observer),
-                new MetadataHandlers(host, nodeId, spec.config(), spec.quorum(), image, topicCreator::create),
+                new MetadataHandlers(
+                        host,
+                        nodeId,
+                        spec.config(),
+                        spec.quorum(),
+                        image,
+                        watcher::stoppedBrokers,
+                        topicCreator::create),
                 new TopicHandlers(
                         controller.topicAdmin(),
                         new TopicAlterer(host, tree, watcher, spec.config().release()),

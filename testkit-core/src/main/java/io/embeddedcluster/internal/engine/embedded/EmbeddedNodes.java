@@ -166,7 +166,7 @@ public final class EmbeddedNodes {
                 BrokerName.of(id),
                 port(plan.brokerPortBase(), id),
                 brokerDisk,
-                host -> recorded(specs.broker(id, quorum.size(), host, observers), host));
+                host -> recorded(specs.broker(id, quorum.size(), brokers, host, observers), host));
     }
 
     private BrokerProgram recorded(BrokerNode broker, Host host) {

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.OutsideEnsemble;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
@@ -40,12 +41,12 @@ import io.embeddedcluster.internal.zookeeper.handler.EnsembleMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,6 @@ final class NodeSpecs {
     private final PlantedBugs bugs = new PlantedBugs();
     private final String clusterId;
     private final int firstLeader;
-    private final Set<Integer> brokerIds;
     private final BrokerConfigs brokerConfigs;
     private final Users users;
     private final @Nullable MutualTls mutualTls;
@@ -77,7 +77,6 @@ final class NodeSpecs {
         this.plan = plan;
         this.clusterId = clusterId(seed);
         this.firstLeader = firstLeader(plan, seed);
-        this.brokerIds = new ConcurrentSkipListSet<>(plan.brokerIds());
         KafkaRelease release = KafkaRelease.named(plan.kafkaVersion());
         this.brokerConfigs = BrokerConfigs.of(
                         plan.brokerIds(), plan.access().withAuthorizer(release.configure(plan.brokerConfig())))
@@ -272,9 +271,15 @@ final class NodeSpecs {
      * Makes the broker with this id, but does not start it.
      *
      * @param quorumNodes the current number of quorum nodes of this cluster; the broker connects to any of them
+     * @param brokers all brokers of this cluster by their ids, also the stopped brokers
      * @param observers receive an event for each promise of the broker to a producer
      */
-    BrokerNode broker(int id, int quorumNodes, Host host, List<? extends ClusterObserver> observers) {
+    BrokerNode broker(
+            int id,
+            int quorumNodes,
+            Map<Integer, NodeSlot<BrokerProgram>> brokers,
+            Host host,
+            List<? extends ClusterObserver> observers) {
         List<ZkServerAddress> servers = plan.isQuorumOutside()
                 ? outsideServers
                 : quorumNames(quorumNodes).stream()
@@ -282,13 +287,12 @@ final class NodeSpecs {
                         .toList();
         BrokerConfig config = brokerConfigs.of(id);
         LoginRules login = plan.access().hasLogin() ? LoginRules.of(users, tokens, config) : LoginRules.NONE;
-        brokerIds.add(id);
-        List<BrokerRegistration> peers = brokerIds.stream()
+        List<BrokerRegistration> peers = brokers.entrySet().stream()
                 .map(peer -> BrokerRegistration.of(
-                        peer,
+                        peer.getKey(),
                         LiveNodes.ADDRESS,
-                        Map.of(),
-                        brokerConfigs.of(peer).rack()))
+                        ports(peer.getValue()),
+                        brokerConfigs.of(peer.getKey()).rack()))
                 .toList();
         BrokerSpec spec = new BrokerSpec(
                 id,
@@ -301,6 +305,13 @@ final class NodeSpecs {
                 login,
                 clusterId);
         return new BrokerNode(host, spec, observers, new PlantedBrokerRules(bugs));
+    }
+
+    private Map<String, Integer> ports(NodeSlot<BrokerProgram> broker) {
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        broker.addresses()
+                .forEach(address -> ports.put(plan.access().listeners().get(ports.size()), address.getPort()));
+        return ports;
     }
 
     PlantedBugs bugs() {

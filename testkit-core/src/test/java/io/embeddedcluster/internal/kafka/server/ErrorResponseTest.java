@@ -50,7 +50,7 @@ class ErrorResponseTest {
     static Stream<RequestHandler<?, ?>> handlers() {
         RequestDispatcher others = new RequestDispatcher(new ManualHost(), id -> Optional.empty());
         List.of(
-                        new MetadataHandlers(null, 1, BrokerConfig.DEFAULTS, List.of(), null, null),
+                        new MetadataHandlers(null, 1, BrokerConfig.DEFAULTS, List.of(), null, null, null),
                         new LoginHandlers(new ManualHost()),
                         new TopicHandlers(null, null, null),
                         new PartitionHandlers(null, 1, null, null, null, null, null),

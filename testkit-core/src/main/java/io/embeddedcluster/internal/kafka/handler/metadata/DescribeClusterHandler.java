@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.kafka.handler.metadata;
 
 import io.embeddedcluster.internal.kafka.acl.Rights;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -8,16 +9,19 @@ import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeClusterRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeClusterResponse;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Returns the live brokers and the controller.
+ * Returns the brokers and the controller.
  *
  * <p>Served versions: 0–2 (Apache Kafka 4.4: 0–2).
  * <ul>
  *   <li>1: the request says whether the client expects a broker or a KRaft controller; this is a broker
- *   <li>2: fenced brokers on request; a broker without a session has no registration here, so there are none
+ *   <li>2: fenced brokers on request (KIP-1073); these are the brokers without a session
  * </ul>
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-700%3A+Add+Describe+Cluster+API KIP-700
@@ -30,10 +34,12 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
     private static final byte CONTROLLERS = 2;
 
     private final Supplier<MetadataImage> image;
+    private final Supplier<List<BrokerRegistration>> stoppedBrokers;
 
-    public DescribeClusterHandler(Supplier<MetadataImage> image) {
+    public DescribeClusterHandler(Supplier<MetadataImage> image, Supplier<List<BrokerRegistration>> stoppedBrokers) {
         super(ApiKey.DESCRIBE_CLUSTER, DescribeClusterRequest.TYPE);
         this.image = image;
+        this.stoppedBrokers = stoppedBrokers;
     }
 
     @Override
@@ -59,7 +65,7 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
         return new DescribeClusterResponse().errorCode(error.code()).errorMessage(message);
     }
 
-    private static DescribeClusterResponse describe(
+    private DescribeClusterResponse describe(
             MetadataImage image, DescribeClusterRequest request, Rights rights, String listener) {
         DescribeClusterResponse response = new DescribeClusterResponse()
                 .clusterId(image.clusterId())
@@ -68,14 +74,16 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
                         request.includeClusterAuthorizedOperations()
                                 ? rights.operationsOnCluster()
                                 : Rights.NOT_REQUESTED);
-        image.brokers()
-                .values()
+        List<BrokerRegistration> fenced = request.includeFencedBrokers() ? stoppedBrokers.get() : List.of();
+        Stream.concat(image.brokers().values().stream(), fenced.stream())
+                .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
                 .forEach(broker -> response.brokers()
                         .add(new DescribeClusterResponse.DescribeClusterBroker()
                                 .brokerId(broker.nodeId())
                                 .host(broker.host())
                                 .port(broker.portOf(listener))
-                                .rack(broker.rack())));
+                                .rack(broker.rack())
+                                .isFenced(!image.isAlive(broker.nodeId()))));
         return response;
     }
 }

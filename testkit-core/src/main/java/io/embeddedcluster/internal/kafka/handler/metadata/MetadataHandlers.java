@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.kafka.handler.metadata;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  * @param config the broker's configs
  * @param quorum the addresses of the ZooKeeper ensemble
  * @param image returns the newest metadata image
+ * @param stoppedBrokers returns the brokers of the cluster that this image lacks
  * @param autoCreation creates a missing topic if the configs allow that, and returns the error for the client until the topic exists
  */
 public record MetadataHandlers(
@@ -28,6 +30,7 @@ public record MetadataHandlers(
         BrokerConfig config,
         List<ZkServerAddress> quorum,
         Supplier<MetadataImage> image,
+        Supplier<List<BrokerRegistration>> stoppedBrokers,
         BiFunction<String, IntPredicate, ErrorCode> autoCreation)
         implements HandlerGroup {
 
@@ -38,7 +41,7 @@ public record MetadataHandlers(
         dispatcher.register(new ApiVersionsHandler(dispatcher, () -> image.get().clusterId(), nodeId, features));
         dispatcher.register(new UpdateFeaturesHandler(features));
         dispatcher.register(new MetadataHandler(image, autoCreation, config.isAutoCreateTopicsEnabled()));
-        dispatcher.register(new DescribeClusterHandler(image));
+        dispatcher.register(new DescribeClusterHandler(image, stoppedBrokers));
         dispatcher.register(new DescribeTopicPartitionsHandler(image));
         dispatcher.register(new DescribeQuorumHandler(new Ensemble(host, quorum)));
     }
