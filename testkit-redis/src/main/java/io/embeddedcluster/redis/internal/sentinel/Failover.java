@@ -1,10 +1,11 @@
 package io.embeddedcluster.redis.internal.sentinel;
 
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -29,10 +30,21 @@ final class Failover {
         REDIRECTION
     }
 
+    /** How far a replica has followed the order to copy the new master. The names are those in the flags and events of Redis. */
+    private enum Progress {
+        SENT,
+        INPROG,
+        DONE;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     private final Sentinel sentinel;
     private final SentinelSpec spec;
     private final RandomGenerator random;
-    private final Set<WatchedServer> redirected = new LinkedHashSet<>();
+    private final Map<WatchedServer, Progress> redirected = new LinkedHashMap<>();
     private Step step = Step.NONE;
     private long stepMillis;
     private long attemptMillis = Peer.LONG_AGO;
@@ -113,6 +125,7 @@ final class Failover {
                         || (epoch == sentinel.state.currentEpoch
                                 && count >= sentinel.seat.rules().neededVoteCount(spec)))) {
             sentinel.publish("+elected-leader", sentinel.master());
+            sentinel.publish("+failover-state-select-slave", sentinel.master());
             promoted = bestReplica().filter(WatchedServer::lead);
             promoted.ifPresentOrElse(this::awaitPromotion, () -> abort("no-good-slave"));
         } else if (now() - stepMillis > Math.min(LONGEST_ELECTION_MILLIS, spec.failoverTimeoutMillis())) {
@@ -129,7 +142,9 @@ final class Failover {
     }
 
     private void awaitPromotion(WatchedServer replica) {
-        enter(Step.PROMOTION, "+selected-slave", replica);
+        sentinel.publish("+selected-slave", replica);
+        sentinel.publish("+failover-state-send-slaveof-noone", replica);
+        enter(Step.PROMOTION, "+failover-state-wait-promotion", replica);
         if (!isForced) {
             sentinel.noteElection(replica, epoch);
         }
@@ -140,29 +155,52 @@ final class Failover {
         if (step == Step.PROMOTION && promoted.equals(Optional.of(server)) && server.reportsMaster()) {
             sentinel.state.configEpoch = epoch;
             enter(Step.REDIRECTION, "+promoted-slave", server);
+            sentinel.publish("+failover-state-reconf-slaves", sentinel.master());
             sentinel.save(() -> sentinel.peers().forEach(Peer::announce));
         }
+        if (redirected.get(server) == Progress.SENT
+                && promoted.filter(server::follows).isPresent()) {
+            advance(server, Progress.INPROG);
+        }
+        if (redirected.get(server) == Progress.INPROG && server.hasMasterLink()) {
+            advance(server, Progress.DONE);
+        }
+    }
+
+    private void advance(WatchedServer replica, Progress progress) {
+        redirected.put(replica, progress);
+        sentinel.publish("+slave-reconf-" + progress.word(), replica);
     }
 
     /** Only {@code parallel-syncs} replicas copy the new master at a time, until the time is over. */
     private void redirect(WatchedServer master) {
         List<WatchedServer> behind = sentinel.replicas().stream()
-                .filter(replica -> !replica.equals(master)
-                        && !replica.isDown()
-                        && !(replica.follows(master) && replica.hasMasterLink()))
+                .filter(replica ->
+                        !replica.equals(master) && !replica.isDown() && redirected.get(replica) != Progress.DONE)
                 .toList();
         for (WatchedServer replica : behind) {
-            boolean hasTurn =
-                    isLate() || behind.stream().filter(redirected::contains).count() < spec.parallelSyncCount();
-            if (hasTurn && !redirected.contains(replica) && replica.follow(master)) {
-                redirected.add(replica);
-                sentinel.publish("+slave-reconf-sent", replica);
+            boolean hasTurn = behind.stream().filter(redirected::containsKey).count() < spec.parallelSyncCount();
+            if (hasTurn && !redirected.containsKey(replica) && replica.follow(master)) {
+                advance(replica, Progress.SENT);
             }
         }
         if (behind.isEmpty() || isLate()) {
-            sentinel.publish("+failover-end", sentinel.master());
-            sentinel.switchTo(master.port);
+            end(master, behind);
         }
+    }
+
+    /** The replicas that are still behind get the order without waiting for their turn. */
+    private void end(WatchedServer master, List<WatchedServer> behind) {
+        if (isLate()) {
+            sentinel.publish("+failover-end-for-timeout", sentinel.master());
+        }
+        sentinel.publish("+failover-end", sentinel.master());
+        for (WatchedServer replica : behind) {
+            if (redirected.get(replica) != Progress.SENT && replica.follow(master)) {
+                sentinel.publish("+slave-reconf-sent-be", replica);
+            }
+        }
+        sentinel.switchTo(master.port);
     }
 
     private void abort(String reason) {
@@ -183,7 +221,10 @@ final class Failover {
         if (isRunning() && server.equals(sentinel.master())) {
             return ",failover_in_progress";
         }
-        return promoted.equals(Optional.of(server)) ? ",promoted" : redirected.contains(server) ? ",reconf_sent" : "";
+        Progress progress = redirected.get(server);
+        return promoted.equals(Optional.of(server))
+                ? ",promoted"
+                : progress == null ? "" : ",reconf_" + progress.word();
     }
 
     private void enter(Step next, String event, WatchedServer subject) {

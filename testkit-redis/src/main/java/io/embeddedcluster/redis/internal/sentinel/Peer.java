@@ -131,6 +131,14 @@ abstract class Peer {
         }
     }
 
+    /** The peer counts as up, until it has been silent for too long again. */
+    final void forgetSilence() {
+        isDown = false;
+        answeredMillis = now();
+        pingedMillis = LONG_AGO;
+        waitingMillis = OptionalLong.of(answeredMillis);
+    }
+
     final boolean isDown() {
         return isDown;
     }

@@ -136,7 +136,9 @@ public final class Sentinel {
         learnEpoch(hello.currentEpoch());
         if (seat.rules().adopts(state.configEpoch, hello.configEpoch())) {
             state.configEpoch = hello.configEpoch();
-            publish("+config-update-from", sender);
+            if (hello.masterPort() != state.masterPort) {
+                publish("+config-update-from", sender);
+            }
             switchTo(hello.masterPort());
         }
     }
@@ -176,7 +178,11 @@ public final class Sentinel {
     }
 
     void publish(String event, Peer subject) {
-        publish(event, describe(subject), "peer=" + nameOf(subject.port));
+        publish(event, subject, "");
+    }
+
+    void publish(String event, Peer subject, String ending) {
+        publish(event, describe(subject) + ending, "peer=" + nameOf(subject.port) + ending);
     }
 
     void publish(String event, String text) {

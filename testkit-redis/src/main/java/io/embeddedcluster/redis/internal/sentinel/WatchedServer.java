@@ -66,6 +66,7 @@ final class WatchedServer extends Peer {
             if (info.isEmpty() || !Objects.equals(next.get("master_port"), info.get("master_port"))) {
                 roleMillis = now();
             }
+            publishChanges(next);
             info = next;
             informedMillis = now();
             if (!sentinel.isTilted()) {
@@ -73,6 +74,21 @@ final class WatchedServer extends Peer {
                 correct();
             }
         }
+    }
+
+    private void publishChanges(Map<String, String> next) {
+        if (!runId().isEmpty() && !runId().equals(next.get("run_id"))) {
+            sentinel.publish("+reboot", this);
+        }
+        String role = next.getOrDefault("role", reportedRole());
+        if (!role.equals(reportedRole())) {
+            sentinel.publish(
+                    role.equals(kind()) ? "+role-change" : "-role-change", this, " new reported role is " + role);
+        }
+    }
+
+    private String reportedRole() {
+        return info.getOrDefault("role", kind());
     }
 
     /** Makes a server follow the master. First the sentinel waits, because its own configuration can be out of date. */
@@ -102,8 +118,11 @@ final class WatchedServer extends Peer {
                         && now() - roleMillis > spec.downAfterMillis() + 2 * spec.infoMillis());
     }
 
-    /** The sentinel has another master now, so its waits for this server begin again. */
+    /** The sentinel has another master now, so it forgets all about this server. Clients get {@code +sdown} again for a dead server. */
     void masterSwitched() {
+        forgetSilence();
+        info = Map.of();
+        informedMillis = LONG_AGO;
         roleMillis = now();
         askedMillis = LONG_AGO;
     }
@@ -183,7 +202,7 @@ final class WatchedServer extends Peer {
                 "info-refresh",
                 info.isEmpty() ? 0 : now() - informedMillis,
                 "role-reported",
-                info.getOrDefault("role", kind()),
+                reportedRole(),
                 "role-reported-time",
                 now() - roleMillis));
         fields.putAll(
