@@ -3,6 +3,8 @@ package io.embeddedcluster.redis;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.redis.internal.command.HostNames;
+import io.embeddedcluster.redis.internal.command.RenamedCommands;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.engine.Login;
 import io.embeddedcluster.redis.internal.engine.PreloadedLibraries;
@@ -99,10 +101,10 @@ public final class RedisClusterBuilder {
 
     /**
      * Sets a config of all sentinels: {@code quorum}, {@code down-after-milliseconds}, {@code failover-timeout}, {@code parallel-syncs},
-     * {@code requirepass} or {@code master-name}.
+     * {@code requirepass}, {@code master-name}, {@code resolve-hostnames}, {@code announce-hostnames} or {@code rename-command}.
      */
     public RedisClusterBuilder sentinelConfig(String name, String value) {
-        sentinelConfig.put(name, value);
+        sentinelConfig.put(name, withEarlierRenames(sentinelConfig, name, value));
         return this;
     }
 
@@ -148,6 +150,7 @@ public final class RedisClusterBuilder {
     /**
      * Sets a config of all servers, with its name in {@code redis.conf}. By default, {@code appendonly} is {@code yes} unless {@code save} is set, and {@code
      * cluster-node-timeout} is 1,000 milliseconds, so that a test need not wait long until a replica replaces its master.
+     * Several calls with {@code rename-command} add up.
      *
      * @throws IllegalArgumentException if there is no such config, or if it does not take the value
      */
@@ -161,9 +164,14 @@ public final class RedisClusterBuilder {
                     "config: " + name + " (expected: a config that the testkit serves, such as "
                             + SimilarNames.of(name, Settings.names()) + ")");
         }
-        new Settings(Map.of(name, value)); // refuses a wrong value
-        config.put(name, value);
+        String whole = withEarlierRenames(config, name, value);
+        new Settings(Map.of(name, whole)); // refuses a wrong value
+        config.put(name, whole);
         return this;
+    }
+
+    private static String withEarlierRenames(Map<String, String> earlier, String name, String value) {
+        return name.equals(RenamedCommands.SETTING) ? earlier.getOrDefault(name, "") + " " + value : value;
     }
 
     /**
@@ -248,15 +256,10 @@ public final class RedisClusterBuilder {
         all.putIfAbsent(
                 "appendonly",
                 config.getOrDefault("save", "").isEmpty() || config.containsKey("appendfsync") ? "yes" : "no");
+        SentinelSpec sentinels = SentinelSpec.of(sentinelCount, sentinelConfig);
+        sentinels.requireHostsMatch(all.getOrDefault(HostNames.OF_REPLICA, ""));
         return new ServerPlan(
-                isCluster,
-                masterCount(),
-                serverCount(),
-                all,
-                seed,
-                SentinelSpec.of(sentinelCount, sentinelConfig),
-                hasTls,
-                List.copyOf(logins));
+                isCluster, masterCount(), serverCount(), all, seed, sentinels, hasTls, List.copyOf(logins));
     }
 
     /** Clients such as Redisson wait for an append-only file if they see one. They must not wait long for a file that the test has not asked for. */

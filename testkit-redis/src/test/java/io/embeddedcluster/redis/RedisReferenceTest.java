@@ -81,6 +81,7 @@ class RedisReferenceTest {
                     ## Configs of Redis servers
 
                     Set them with `@EmbeddedRedis(config = …)`, with `RedisCluster.builder().config(…)`, or with `CONFIG SET`.
+                    A server can also start with [`rename-command`](redis-production.md#renamed-commands).
                     The testkit refuses all other names.
 
                     | Config | Default | Purpose |

@@ -24,6 +24,7 @@ public final class CommandTable {
     private final NavigableMap<String, Entry> commands = new TreeMap<>();
     private final List<Group> laterGroups = new ArrayList<>();
     private Optional<Set<String>> served = Optional.empty();
+    private RenamedCommands renamed = new RenamedCommands(Map.of());
 
     /** The commands without subcommands that requests have named, as the requests spell them. */
     private final Map<Bytes, Entry> bySpelling = new LinkedHashMap<>();
@@ -77,6 +78,15 @@ public final class CommandTable {
     /** From now on, the table takes only these commands and their subcommands. */
     public void takeOnly(Set<String> names) {
         served = Optional.of(names);
+    }
+
+    public void rename(RenamedCommands names) {
+        renamed = names;
+    }
+
+    /** {@return the names for clients and scripts} All other methods take the original names. */
+    public RenamedCommands renamed() {
+        return renamed;
     }
 
     /** Returns whether there are more commands now. */
@@ -146,14 +156,19 @@ public final class CommandTable {
     private CommandException unknown(List<Bytes> request) {
         String name = request.get(0).text();
         if (subcommands(name).isEmpty()) {
-            return new CommandException(
-                    "ERR unknown command '" + shortened(name) + "', with args beginning with: " + beginning(request));
+            return unknownCommand(request);
         }
         if (request.size() == 1) {
             return wrongCount(name.toLowerCase(Locale.ROOT));
         }
         return new CommandException("ERR unknown subcommand '"
                 + shortened(request.get(1).text()) + "'. Try " + name.toUpperCase(Locale.ROOT) + " HELP.");
+    }
+
+    /** {@return the error for a request whose first word is no command} */
+    public static CommandException unknownCommand(List<Bytes> request) {
+        return new CommandException("ERR unknown command '"
+                + shortened(request.get(0).text()) + "', with args beginning with: " + beginning(request));
     }
 
     private static CommandException wrongCount(String name) {

@@ -79,6 +79,7 @@ public record Parameter(String name, Kind kind) {
         static final Kind EVENTS = new Kind("events", List.of(), 0);
         static final Kind SAVE_POINTS = new Kind("save", List.of(), 0);
         static final Kind OUTPUT_LIMITS = new Kind("output", List.of(), 0);
+        static final Kind OWN_HOST = new Kind("host", List.of("", HostNames.IP, HostNames.NAME), 0);
         static final Kind TEXT = new Kind("text", List.of(), 0);
 
         static Kind oneOf(String... words) {
@@ -97,6 +98,10 @@ public record Parameter(String name, Kind kind) {
                     isWord(value) ? "" : "argument(s) must be one of the following: " + String.join(", ", words);
                 case "events" ->
                     EventTypes.areKnown(value) ? "" : "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
+                case "host" ->
+                    isWord(value)
+                            ? ""
+                            : "argument must be 127.0.0.1 or localhost, because all nodes of the testkit run there";
                 case "text" -> "";
                 case "save" -> value.matches("([1-9]\\d{0,9} \\d{1,10}( (?=.)|$))*") ? "" : "Invalid save parameters";
                 case "output" -> problemOfLimits(value);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The configuration of one server. A server knows only parameters that have an effect, and parameters that only tune the process of Redis. */
 public final class Settings {
@@ -24,6 +25,7 @@ public final class Settings {
     private final Map<String, Long> numbers = new LinkedHashMap<>();
 
     private final List<Runnable> listeners = new ArrayList<>();
+    private final RenamedCommands renamedCommands;
 
     /**
      * Creates the configuration of a server that starts.
@@ -37,7 +39,10 @@ public final class Settings {
         addForClients();
         addForMemory();
         addForTuning();
-        given.forEach((name, value) -> {
+        renamedCommands = RenamedCommands.parse(given.getOrDefault(RenamedCommands.SETTING, ""));
+        Map<String, String> ofParameters = new LinkedHashMap<>(given);
+        ofParameters.remove(RenamedCommands.SETTING);
+        ofParameters.forEach((name, value) -> {
             Parameter parameter = find(name).orElseThrow(() -> new IllegalArgumentException("no parameter " + name));
             String problem = parameter.problemOf(value);
             if (!problem.isEmpty()) {
@@ -75,6 +80,7 @@ public final class Settings {
         add("repl-backlog-size", "1048576", Kind.MEMORY);
         add("repl-ping-replica-period", "10", Kind.from(1));
         add("repl-timeout", "60", Kind.from(1));
+        add(HostNames.OF_REPLICA, "", Kind.OWN_HOST);
         add("replica-priority", "100", Kind.from(0));
         add("replica-read-only", "yes", Kind.YES_NO);
         add("replica-serve-stale-data", "yes", Kind.YES_NO);
@@ -144,9 +150,16 @@ public final class Settings {
         add("tcp-keepalive", "300", Kind.from(0));
     }
 
-    /** {@return the names of all parameters} */
+    /** {@return the names of all configs with which a server can start} */
     public static Set<String> names() {
-        return Set.copyOf(new Settings(Map.of()).parameters.keySet());
+        Set<String> names = new TreeSet<>(new Settings(Map.of()).parameters.keySet());
+        names.add(RenamedCommands.SETTING);
+        return names;
+    }
+
+    /** {@return the effect of {@code rename-command}} It is no parameter, so {@code CONFIG} neither shows nor changes it. */
+    public RenamedCommands renamedCommands() {
+        return renamedCommands;
     }
 
     private void add(String name, String value, Kind kind) {

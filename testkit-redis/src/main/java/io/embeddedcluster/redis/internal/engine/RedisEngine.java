@@ -16,6 +16,7 @@ import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.queue.QueueCheck;
 import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.RedisChecker;
+import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.node.FrozenTopology;
@@ -149,7 +150,7 @@ public final class RedisEngine extends ServersEngine {
         } else if (index > 0) {
             config.put(
                     "replicaof",
-                    LiveNodes.ADDRESS + " " + slots.get(0).address().getPort());
+                    plan().sentinels().host() + " " + slots.get(0).address().getPort());
         }
         return config;
     }
@@ -184,7 +185,7 @@ public final class RedisEngine extends ServersEngine {
     private static Optional<NodeName> find(LiveNodes live, String host, int port) {
         return live.slots().stream()
                 .filter(slot -> slot.address().getPort() == port
-                        && (slot.address().getHostString().equals(host) || host.equals("localhost")))
+                        && (slot.address().getHostString().equals(host) || host.equals(HostNames.NAME)))
                 .map(NodeSlot::name)
                 .findFirst();
     }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.redis.internal.command.Call;
+import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ public record Sentinels(List<? extends Topology.Node> nodes, String masterName) 
                 .flatMap(node -> ask(node, "MASTER")
                         .flatMap(master -> ask(node, "GET-MASTER-ADDR-BY-NAME")
                                 .map(address -> new SlotOwner(
-                                        String.join(":", Reply.words(address)),
+                                        HostNames.resolved(String.join(":", Reply.words(address))),
                                         Long.parseLong(field(master, "config-epoch"))))))
                 .toList();
     }

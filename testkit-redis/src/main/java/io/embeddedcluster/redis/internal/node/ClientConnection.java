@@ -301,7 +301,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private void run(List<Bytes> request, Consumer<Reply> answer) {
         isRunning = true;
         try {
-            server.execute(
+            server.executeRenamed(
                     client,
                     request,
                     frozenTopology.isActive()
@@ -322,7 +322,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         heldMessages.clear();
     }
 
-    private EdgeRequest atEdge(List<Bytes> request) {
+    private EdgeRequest atEdge(List<Bytes> sent) {
+        List<Bytes> request = server.commands().renamed().original(sent);
         return new EdgeRequest(
                 request.get(0).text().toUpperCase(Locale.ROOT),
                 stream.peer(),

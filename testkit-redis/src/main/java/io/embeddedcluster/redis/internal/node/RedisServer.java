@@ -103,6 +103,7 @@ final class RedisServer {
         sentinel = setup.sentinel()
                 .map(seat -> new Sentinel(host, seat, setup.directory(), setup.ledger(), subscriptions));
         sentinel.ifPresent(own -> new SentinelCommands(own).addTo(commands));
+        commands.rename(settings.renamedCommands());
         admission = new Admission(this);
         new CommandGroups(host, setup, this, commands).addLater();
     }
@@ -150,6 +151,18 @@ final class RedisServer {
         long now = host.clock().wallMillis();
         for (Keyspace database : databases) {
             database.setTime(now);
+        }
+    }
+
+    /** Runs a request of a client, which must use the new name of a renamed command. */
+    void executeRenamed(ClientState client, List<Bytes> request, Consumer<Reply> answer) {
+        if (commands.renamed().hides(request)) {
+            Reply error = CommandTable.unknownCommand(request).reply();
+            statistics.rejected(Optional.empty(), (Reply.Failure) error);
+            admission.refused(client, request);
+            answer.accept(error);
+        } else {
+            execute(client, commands.renamed().original(request), answer);
         }
     }
 
@@ -418,7 +431,7 @@ final class RedisServer {
 
     Optional<SlotOwner> ownerOf(int slot, String ownAddress) {
         return cluster.isEmpty()
-                ? Optional.of(new SlotOwner(copies.replication().masterAddress().orElse(ownAddress), 0))
+                ? Optional.of(new SlotOwner(role().master().orElse(ownAddress), 0))
                 : clusterMember().ownerOf(slot);
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.replication.Replication;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 import io.embeddedcluster.redis.internal.slots.SlotRange;
@@ -23,6 +24,10 @@ public record ServerRole(
         boolean isOk,
         List<SlotRange> slots,
         List<SlotRange> claimedSlots) {
+
+    public ServerRole {
+        master = master.map(HostNames::resolved);
+    }
 
     /** {@return the present role of a server, which can be a member of a cluster} */
     static ServerRole of(DataCopies copies, Optional<ClusterMember> member) {

@@ -17,7 +17,7 @@ record PortTranslation(Map<String, String> ofClients) {
 
     /** The places at which errors, sentinels and the replies of {@code CLUSTER}, {@code INFO} and {@code ROLE} name a port. */
     private static final Pattern PORT = Pattern.compile(
-            "(127\\.0\\.0\\.1(?:[: ]|\\r\\n:|\\r\\n\\$5\\r\\n)|port(?:[:=]|\\r\\n\\$5\\r\\n|\\r\\n:))(\\d{5})(?!\\d)");
+            "((?:127\\.0\\.0\\.1|localhost)(?:[: ]|\\r\\n:|\\r\\n\\$5\\r\\n)|port(?:[:=]|\\r\\n\\$5\\r\\n|\\r\\n:))(\\d{5})(?!\\d)");
 
     /** {@return the translation of the ports that real servers announce to one another} */
     static PortTranslation of(List<ServerPorts> servers) {

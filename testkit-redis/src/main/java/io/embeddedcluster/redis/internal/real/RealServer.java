@@ -20,6 +20,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -77,7 +78,12 @@ record RealServer(NodeSlot<RealServerNode> slot, ServerPorts ports, ServerPlan p
                                 .map(Bytes::of)
                                 .toList());
             }
-            return Optional.of(exchange(socket, request));
+            List<Bytes> renamed = new ArrayList<>(request);
+            renamed.set(
+                    0,
+                    Bytes.of(ServerFiles.renamedCommands(plan)
+                            .nameOf(request.get(0).text())));
+            return Optional.of(exchange(socket, ports.isSentinel() ? request : renamed));
         } catch (IOException hasEnded) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.real;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.redis.internal.command.RenamedCommands;
 import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
 import io.embeddedcluster.redis.internal.sentinel.SentinelSpec;
@@ -14,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
@@ -50,14 +53,21 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
         SentinelSpec spec = plan.sentinels();
         List<String> lines = new ArrayList<>(List.of(
                 "sentinel myid " + SentinelSeat.id(own.announced()),
-                "sentinel announce-ip " + LiveNodes.ADDRESS,
+                "sentinel announce-ip " + spec.host(),
                 "sentinel announce-port " + own.announced()));
+        if (spec.resolvesHostnames()) {
+            lines.add("sentinel resolve-hostnames yes");
+            lines.add("sentinel announce-hostnames " + (spec.announcesHostnames() ? "yes" : "no"));
+        }
         BiConsumer<String, Object> ofMaster =
                 (name, value) -> lines.add("sentinel " + name + " " + spec.masterName() + " " + value);
         ofMaster.accept("monitor", address(servers.get(0)) + " " + spec.quorum());
         ofMaster.accept("down-after-milliseconds", spec.downAfterMillis());
         ofMaster.accept("failover-timeout", spec.failoverTimeoutMillis());
         ofMaster.accept("parallel-syncs", spec.parallelSyncCount());
+        spec.renamed()
+                .newNames()
+                .forEach((command, name) -> ofMaster.accept(RenamedCommands.SETTING, command + " " + quoted(name)));
         if (!plan.operatorLogin().isEmpty()) {
             ofMaster.accept("auth-user", plan.operatorLogin().get(0));
             ofMaster.accept("auth-pass", quoted(plan.operatorLogin().get(1)));
@@ -73,8 +83,8 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
         return lines;
     }
 
-    private static String address(ServerPorts node) {
-        return LiveNodes.ADDRESS + " " + node.announced();
+    private String address(ServerPorts node) {
+        return plan.sentinels().host() + " " + node.announced();
     }
 
     private List<String> ofServer(int index) {
@@ -102,8 +112,24 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
         plan.users()
                 .forEach(user -> lines.add("user " + quoted(user.name()) + " "
                         + user.rules().stream().map(ServerFiles::quoted).collect(Collectors.joining(" "))));
-        plan.config().forEach((name, value) -> lines.add(name + " " + quoted(value)));
+        plan.config().forEach((name, value) -> {
+            if (!name.equals(RenamedCommands.SETTING)) {
+                lines.add(name + " " + quoted(value));
+            }
+        });
+        renamedCommands(plan)
+                .newNames()
+                .forEach((command, name) -> lines.add(RenamedCommands.SETTING + " " + command + " " + quoted(name)));
         return lines;
+    }
+
+    /** {@return the names of the commands on real servers} A disabled command gets a name, because checks and faults still need it. */
+    static RenamedCommands renamedCommands(ServerPlan plan) {
+        Map<String, String> names =
+                new TreeMap<>(RenamedCommands.parse(plan.config().getOrDefault(RenamedCommands.SETTING, ""))
+                        .newNames());
+        names.replaceAll((command, name) -> name.isEmpty() ? "TESTKIT-" + command : name);
+        return new RenamedCommands(names);
     }
 
     private static String quoted(String text) {

@@ -70,7 +70,8 @@ public final class ConnectionRecorder {
         requests.add(bytes.duplicate());
         try {
             for (Optional<List<Bytes>> next = requests.next(); next.isPresent(); next = requests.next()) {
-                RecordedRequest request = new RecordedRequest(next.get(), commands, recording.tick());
+                RecordedRequest request =
+                        new RecordedRequest(commands.renamed().original(next.get()), commands, recording.tick());
                 unanswered.add(request);
                 recording.begin(request, List.of(request.unanswered(clientName(), node)));
             }

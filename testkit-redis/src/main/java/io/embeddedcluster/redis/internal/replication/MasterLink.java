@@ -103,7 +103,8 @@ final class MasterLink {
                         "PSYNC",
                         replication.id(),
                         replication.offset() + 1,
-                        host.network().port()));
+                        host.network().port(),
+                        replication.announcedHost()));
                 if (isHandover) {
                     request.add("FAILOVER");
                 }

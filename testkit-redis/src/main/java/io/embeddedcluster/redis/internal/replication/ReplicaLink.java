@@ -15,7 +15,7 @@ final class ReplicaLink implements StreamHandler {
 
     private final Replication replication;
     private final Stream stream;
-    private final long port;
+    private final Address announced;
     private final RequestReader reader = new RequestReader();
     /** The offset of the first byte that the replica has not been sent. */
     private long nextOffset;
@@ -28,13 +28,13 @@ final class ReplicaLink implements StreamHandler {
     /**
      * Makes the link of a replica that has just been sent its first bytes.
      *
-     * @param port on which the replica serves clients
+     * @param announced where the replica serves clients
      * @param isOnline whether the replica has data already, because it continues
      */
-    ReplicaLink(Replication replication, Stream stream, long port, long nextOffset, boolean isOnline) {
+    ReplicaLink(Replication replication, Stream stream, Address announced, long nextOffset, boolean isOnline) {
         this.replication = replication;
         this.stream = stream;
-        this.port = port;
+        this.announced = announced;
         this.nextOffset = nextOffset;
         this.isOnline = isOnline;
         this.confirmedSecond = replication.second();
@@ -107,16 +107,21 @@ final class ReplicaLink implements StreamHandler {
 
     String host() {
         String address = stream.localAddress();
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        return announced.host().isEmpty()
+                ? address.substring(0, Math.max(0, address.lastIndexOf(':')))
+                : announced.host();
     }
 
     long port() {
-        return port;
+        return announced.port();
     }
 
     /** {@return the replica as {@code INFO} shows it} */
     String describe() {
-        return "ip=" + host() + ",port=" + port + ",state=" + (isOnline ? "online" : "send_bulk") + ",offset="
+        return "ip=" + host() + ",port=" + port() + ",state=" + (isOnline ? "online" : "send_bulk") + ",offset="
                 + confirmedOffset + ",lag=" + (isOnline ? lagSeconds() : 0);
     }
+
+    /** @param host empty if the replica announces no host */
+    record Address(String host, long port) {}
 }

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
+import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.effect.EffectWriter;
@@ -125,16 +126,17 @@ public final class Replication {
      * @return the handler for all that follows on the stream
      */
     public StreamHandler attach(Stream stream, List<Bytes> request) {
-        if (request.size() > 4) {
+        if (request.size() > 5) {
             // The old master hands its role to this replica.
             lead();
         }
         String wantedId = request.get(1).text();
         long wantedOffset = Numbers.whole(request.get(2)).orElseThrow();
         long port = Numbers.whole(request.get(3)).orElseThrow();
+        ReplicaLink.Address address = new ReplicaLink.Address(request.get(4).text(), port);
         if (master != null && !master.isUp()) {
             stream.send(EffectWriter.command(Call.command("NOMASTERLINK")));
-            return new ReplicaLink(this, stream, port, Long.MAX_VALUE, false);
+            return new ReplicaLink(this, stream, address, Long.MAX_VALUE, false);
         }
         if (backlog == null) {
             history = History.begin(host.random("replication"));
@@ -157,10 +159,14 @@ public final class Replication {
         }
         host.journal()
                 .record("replica-attached", "peer=" + stream.peer() + " offset=" + offset + " partial=" + continues);
-        ReplicaLink replica = new ReplicaLink(this, stream, port, offset + 1, continues);
+        ReplicaLink replica = new ReplicaLink(this, stream, address, offset + 1, continues);
         replicas.add(replica);
         countGoodReplicas();
         return replica;
+    }
+
+    String announcedHost() {
+        return settings.text(HostNames.OF_REPLICA);
     }
 
     void forget(ReplicaLink replica) {

@@ -24,8 +24,8 @@ record Hello(int port, long currentEpoch, String masterName, int masterPort, lon
                         Long.parseLong(parts.group(5))));
     }
 
-    String text() {
-        return SentinelSeat.HOST + "," + port + "," + SentinelSeat.id(port) + "," + currentEpoch + "," + masterName
-                + "," + SentinelSeat.HOST + "," + masterPort + "," + configEpoch;
+    String text(String host) {
+        return host + "," + port + "," + SentinelSeat.id(port) + "," + currentEpoch + "," + masterName + "," + host
+                + "," + masterPort + "," + configEpoch;
     }
 }

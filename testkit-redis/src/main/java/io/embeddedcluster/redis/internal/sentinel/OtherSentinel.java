@@ -54,7 +54,7 @@ final class OtherSentinel extends Peer {
                         reply -> answered(masterPort, Reply.words(reply)),
                         "SENTINEL",
                         "is-master-down-by-addr",
-                        SentinelSeat.HOST,
+                        spec.host(),
                         masterPort,
                         sentinel.state.currentEpoch,
                         sentinel.failover.isRunning() ? sentinel.id() : "*"));

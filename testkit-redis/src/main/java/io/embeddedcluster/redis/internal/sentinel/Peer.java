@@ -98,7 +98,7 @@ abstract class Peer {
     final void announce() {
         announcedMillis = now();
         link().ifPresent(open ->
-                open.send("PUBLISH", Hello.CHANNEL, sentinel.hello().text()));
+                open.send("PUBLISH", Hello.CHANNEL, sentinel.hello().text(spec.host())));
     }
 
     private void pingAnswered(Reply reply) {
@@ -158,7 +158,7 @@ abstract class Peer {
                 "name",
                 name(),
                 "ip",
-                SentinelSeat.HOST,
+                spec.host(),
                 "port",
                 port,
                 "runid",

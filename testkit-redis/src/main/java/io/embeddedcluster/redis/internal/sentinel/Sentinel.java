@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.sentinel;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.command.Information;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
@@ -199,8 +200,8 @@ public final class Sentinel {
                 + (peer.equals(master()) ? "" : " @ " + spec().masterName() + " " + address(state.masterPort));
     }
 
-    private static String address(int port) {
-        return SentinelSeat.HOST + " " + port;
+    private String address(int port) {
+        return spec().host() + " " + port;
     }
 
     /** {@return the id with which the sentinel asks for votes} */
@@ -213,7 +214,7 @@ public final class Sentinel {
     }
 
     NodeName nameOf(int port) {
-        return directory.find(SentinelSeat.HOST, port).orElseThrow();
+        return directory.find(HostNames.IP, port).orElseThrow();
     }
 
     WatchedServer master() {
@@ -254,7 +255,7 @@ public final class Sentinel {
                 "sentinel_tilt",
                 isTilted ? 1 : 0,
                 "master0",
-                "name=" + spec().masterName() + ",status=" + status + ",address=" + SentinelSeat.HOST + ":"
+                "name=" + spec().masterName() + ",status=" + status + ",address=" + spec().host() + ":"
                         + state.masterPort + ",slaves=" + replicas().size() + ",sentinels=" + spec().count());
     }
 }

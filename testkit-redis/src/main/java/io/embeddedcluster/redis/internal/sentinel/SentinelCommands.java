@@ -40,7 +40,7 @@ public record SentinelCommands(Sentinel sentinel) {
                 "get-master-addr-by-name",
                 3,
                 call -> isKnown(call)
-                        ? Reply.texts(List.of(SentinelSeat.HOST, Integer.toString(sentinel.announcedMasterPort())))
+                        ? Reply.texts(List.of(sentinel.spec().host(), Integer.toString(sentinel.announcedMasterPort())))
                         : Reply.NULL_ARRAY);
         add(table, "is-master-down-by-addr", 6, this::giveOpinion);
         add(table, "masters", 2, call -> describe(List.of(sentinel.master())));

@@ -19,8 +19,6 @@ public record SentinelSeat(
     /** The beginning of the name of each sentinel. */
     public static final String KIND = "sentinel";
 
-    static final String HOST = "127.0.0.1";
-
     /** {@return the id of the sentinel with this port} A sentinel names its connections after the first eight digits, so these names contain its port. */
     public static String id(int port) {
         String digits = Integer.toString(port);

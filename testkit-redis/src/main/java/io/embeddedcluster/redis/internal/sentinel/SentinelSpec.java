@@ -1,5 +1,7 @@
 package io.embeddedcluster.redis.internal.sentinel;
 
+import io.embeddedcluster.redis.internal.command.HostNames;
+import io.embeddedcluster.redis.internal.command.RenamedCommands;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import java.util.Optional;
  * @param count 0 if the servers have no sentinels
  * @param quorum how many sentinels must miss the master
  * @param password for the clients of the sentinels
+ * @param renamed the names under which the sentinels send commands to the servers
  */
 public record SentinelSpec(
         int count,
@@ -19,10 +22,21 @@ public record SentinelSpec(
         int downAfterMillis,
         int failoverTimeoutMillis,
         int parallelSyncCount,
-        Optional<String> password) {
+        Optional<String> password,
+        boolean resolvesHostnames,
+        boolean announcesHostnames,
+        RenamedCommands renamed) {
 
     private static final List<String> CONFIGS = List.of(
-            "down-after-milliseconds", "failover-timeout", "master-name", "parallel-syncs", "quorum", "requirepass");
+            "announce-hostnames",
+            "down-after-milliseconds",
+            "failover-timeout",
+            "master-name",
+            "parallel-syncs",
+            "quorum",
+            RenamedCommands.SETTING,
+            "requirepass",
+            "resolve-hostnames");
 
     /**
      * Reads the configs of the sentinels.
@@ -54,7 +68,29 @@ public record SentinelSpec(
                 number(config, "down-after-milliseconds", 1_000),
                 number(config, "failover-timeout", 2_000),
                 number(config, "parallel-syncs", 1),
-                Optional.ofNullable(config.get("requirepass")).filter(given -> !given.isEmpty()));
+                Optional.ofNullable(config.get("requirepass")).filter(given -> !given.isEmpty()),
+                isOn(config, "resolve-hostnames"),
+                isOn(config, "announce-hostnames"),
+                renamedIn(config));
+    }
+
+    private static boolean isOn(Map<String, String> config, String name) {
+        String value = config.getOrDefault(name, "no");
+        if (!value.matches("(?i)yes|no")) {
+            throw new IllegalArgumentException(name + ": " + value + " (expected: yes or no)");
+        }
+        return value.equalsIgnoreCase("yes");
+    }
+
+    private static RenamedCommands renamedIn(Map<String, String> config) {
+        RenamedCommands renamed = RenamedCommands.parse(config.getOrDefault(RenamedCommands.SETTING, ""));
+        renamed.newNames().forEach((command, name) -> {
+            if (!command.matches("CONFIG|SLAVEOF") || name.isEmpty()) {
+                throw new IllegalArgumentException("sentinelConfig: rename-command " + command
+                        + " (expected: CONFIG or SLAVEOF, with the name that the servers give it)");
+            }
+        });
+        return renamed;
     }
 
     private static int number(Map<String, String> config, String name, int usual) {
@@ -63,6 +99,29 @@ public record SentinelSpec(
             throw new IllegalArgumentException(name + ": " + value + " (expected: a positive whole number)");
         }
         return value == null ? usual : Integer.parseInt(value);
+    }
+
+    /**
+     * Checks the configs about host names.
+     *
+     * @param ofReplicas the value of {@code replica-announce-ip}
+     * @throws IllegalArgumentException if real sentinels would not find the replicas, or would know a server under two names
+     */
+    public void requireHostsMatch(String ofReplicas) {
+        boolean isName = ofReplicas.equalsIgnoreCase(HostNames.NAME);
+        if (announcesHostnames && !(isName && resolvesHostnames)) {
+            throw new IllegalArgumentException(
+                    "announce-hostnames: yes (expected: also the sentinelConfig resolve-hostnames=yes, and the config replica-announce-ip=localhost)");
+        }
+        if (count > 0 && isName && !resolvesHostnames) {
+            throw new IllegalArgumentException(
+                    "replica-announce-ip: localhost (expected: also the sentinelConfig resolve-hostnames=yes, or the sentinels find no replica)");
+        }
+    }
+
+    /** {@return the host of all nodes in the replies, events and orders of the sentinels} */
+    public String host() {
+        return announcesHostnames ? HostNames.NAME : HostNames.IP;
     }
 
     /** {@return the time between two pings, and between two questions to another sentinel} */

@@ -34,7 +34,7 @@ final class WatchedServer extends Peer {
 
     @Override
     String name() {
-        return isChosenMaster() ? spec.masterName() : SentinelSeat.HOST + ":" + port;
+        return isChosenMaster() ? spec.masterName() : spec.host() + ":" + port;
     }
 
     @Override
@@ -172,15 +172,15 @@ final class WatchedServer extends Peer {
 
     /** {@return whether the order has left} */
     boolean follow(WatchedServer master) {
-        return reconfigure(SentinelSeat.HOST, master.port);
+        return reconfigure(spec.host(), master.port);
     }
 
     /** The clients of the server lose their connections, so that they ask a sentinel for the master again. */
     private boolean reconfigure(Object host, Object masterPort) {
         link().ifPresent(open -> {
             open.send("MULTI");
-            open.send("SLAVEOF", host, masterPort);
-            open.send("CONFIG", "REWRITE");
+            open.send(spec.renamed().nameOf("SLAVEOF"), host, masterPort);
+            open.send(spec.renamed().nameOf("CONFIG"), "REWRITE");
             open.send("CLIENT", "KILL", "TYPE", "normal");
             open.send("CLIENT", "KILL", "TYPE", "pubsub");
             open.send("EXEC");

@@ -120,7 +120,7 @@ final class SentinelSimulation {
                         "replicaof",
                         index == 0
                                 ? ""
-                                : SentinelSeat.HOST + " " + seat.serverPorts().get(0));
+                                : seat.spec().host() + " " + seat.serverPorts().get(0));
         world.machine(name).boot(host -> {
             RedisNode node = new RedisNode(
                     host,
@@ -161,7 +161,7 @@ final class SentinelSimulation {
             return false;
         }
         NodeName master = masters().get(0);
-        String address = SentinelSeat.HOST + ":" + world.machine(master).port();
+        String address = seat.spec().host() + ":" + world.machine(master).port();
         return servers().stream()
                         .allMatch(name -> running.get(name)
                                         .role()

@@ -19,6 +19,9 @@ import java.util.Set;
  */
 final class RedisLibrary {
 
+    private static final String UNKNOWN = "ERR Unknown Redis command called from script";
+    private static final String INVALID = "ERR Invalid command passed to redis.acl_check_cmd()";
+
     private static final int REPLICATE_ALL = 3;
     private static final int MOST_SERIOUS_LEVEL = 3;
     /** Replicas get these commands too, although they change no key. */
@@ -112,12 +115,19 @@ final class RedisLibrary {
 
     private Object run(Arguments call) {
         try {
-            List<Bytes> request = request(call);
+            List<Bytes> request = original(request(call), UNKNOWN);
             require(request);
             return ReplyValues.of(server.run(client, request), version());
         } catch (CommandException refusal) {
             return ReplyValues.error(Bytes.of(String.valueOf(refusal.getMessage())));
         }
+    }
+
+    private List<Bytes> original(List<Bytes> request, String errorIfHidden) {
+        if (commands.renamed().hides(request)) {
+            throw new CommandException(errorIfHidden);
+        }
+        return commands.renamed().original(request);
     }
 
     private static List<Bytes> request(Arguments call) {
@@ -141,8 +151,7 @@ final class RedisLibrary {
 
     /** Checks whether a script can run this command now. The order of the checks is the order of Redis. */
     private void require(List<Bytes> request) {
-        CommandTable.Entry command = commands.search(request)
-                .orElseThrow(() -> new CommandException("ERR Unknown Redis command called from script"));
+        CommandTable.Entry command = commands.search(request).orElseThrow(() -> new CommandException(UNKNOWN));
         CommandSpec spec = command.spec();
         if (!spec.accepts(request.size())) {
             throw new CommandException("ERR Wrong number of args calling Redis command from script");
@@ -246,9 +255,9 @@ final class RedisLibrary {
 
     private Object[] checkAccess(Arguments call) {
         try {
-            List<Bytes> request = request(call);
-            CommandTable.Entry command = commands.searchComplete(request)
-                    .orElseThrow(() -> new CommandException("ERR Invalid command passed to redis.acl_check_cmd()"));
+            List<Bytes> request = original(request(call), INVALID);
+            CommandTable.Entry command =
+                    commands.searchComplete(request).orElseThrow(() -> new CommandException(INVALID));
             return new Object[] {server.users().allow(client, command, request)};
         } catch (CommandException refusal) {
             throw new LuaException(LuaValues.table("err", Bytes.of(String.valueOf(refusal.getMessage()))));

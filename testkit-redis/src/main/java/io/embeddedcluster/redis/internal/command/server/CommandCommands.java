@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code COMMAND}, which tells clients where the keys of each command are.
@@ -67,7 +69,7 @@ public final class CommandCommands {
                 call -> call.count() == 2
                         ? describeAll()
                         : Reply.of(call.argumentsFrom(2).stream()
-                                .map(name -> describe(name.text()))
+                                .map(this::describeRenamed)
                                 .toList()));
         others.add(CommandSpec.keyless("command|list", -2, READER), this::list);
     }
@@ -75,8 +77,28 @@ public final class CommandCommands {
     /** {@return the names of all commands, without their subcommands} */
     private Set<String> names() {
         Set<String> names = new TreeSet<>();
-        table.all().forEach(entry -> names.add(entry.spec().name().split("\\|", 2)[0]));
+        enabled().forEach(command -> names.add(firstWord(command)));
         return names;
+    }
+
+    private Stream<CommandSpec> enabled() {
+        return table.all().stream()
+                .map(CommandTable.Entry::spec)
+                .filter(command -> !table.renamed().nameOf(firstWord(command)).isEmpty());
+    }
+
+    private static String firstWord(CommandSpec command) {
+        return command.name().split("\\|", 2)[0];
+    }
+
+    private Reply describeRenamed(Bytes name) {
+        List<Bytes> words =
+                Stream.of(name.text().split("\\|", 2)).map(Bytes::of).toList();
+        return table.renamed().hides(words)
+                ? Reply.NULL
+                : describe(table.renamed().original(words).stream()
+                        .map(Bytes::text)
+                        .collect(Collectors.joining("|")));
     }
 
     private Reply describeAll() {
@@ -112,8 +134,9 @@ public final class CommandCommands {
 
     private Reply findKeys(Call call) {
         List<Bytes> request = call.argumentsFrom(2);
-        CommandTable.Entry entry =
-                table.search(request).orElseThrow(() -> new CommandException("ERR Invalid command specified"));
+        CommandTable.Entry entry = table.search(table.renamed().original(request))
+                .filter(found -> !table.renamed().hides(request))
+                .orElseThrow(() -> new CommandException("ERR Invalid command specified"));
         List<Bytes> keys = entry.keys().apply(request);
         boolean takesKeys = entry.spec().firstKey() > 0 || entry.spec().flags().contains("movablekeys");
         if (takesKeys && !entry.spec().accepts(request.size())) {
@@ -127,11 +150,7 @@ public final class CommandCommands {
 
     private Reply list(Call call) {
         Predicate<CommandSpec> isWanted = call.count() == 2 ? any -> true : filter(call);
-        return Reply.texts(table.all().stream()
-                .map(CommandTable.Entry::spec)
-                .filter(isWanted)
-                .map(CommandSpec::name)
-                .toList());
+        return Reply.texts(enabled().filter(isWanted).map(CommandSpec::name).toList());
     }
 
     private static Predicate<CommandSpec> filter(Call call) {
