@@ -36,6 +36,15 @@ class OwnPostgresTest {
     }
 
     @Test
+    void printedCodeCanStandBeforeTheLink(World world) {
+        world.faults().at("INSERT into orders").onCall(1).inject("end-session");
+        try (Client shop = new Client(
+                Sql.postgres(world, "db", "create table orders (id int)").jdbcUrl())) {
+            assertThat(shop.outcomes("insert into orders values (1)")).containsExactly("PSQLException 57P01 0");
+        }
+    }
+
+    @Test
     void wrongScriptIsRefused(World world) {
         assertThatThrownBy(() -> Sql.postgres(world, "db", "create tabel orders"))
                 .hasMessageContaining("syntax error at or near \"tabel\"");

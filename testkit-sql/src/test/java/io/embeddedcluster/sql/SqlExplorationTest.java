@@ -96,6 +96,26 @@ class SqlExplorationTest {
     }
 
     @Test
+    void manyTablesKeepTheirNames() {
+        assertThat(summary(ManyTablesTestCase.class, Map.of())).contains("\nINSERT into a\n", "\nINSERT into g\n");
+    }
+
+    @EmbeddedCluster(brokers = 0, quorum = 1)
+    static class ManyTablesTestCase {
+        @ExploreTest(seconds = 1)
+        void test(World world) {
+            try (Client client = new Client(Sql.link(world, "db", "jdbc:h2:mem:shop", Server.USER, Server.PASSWORD)
+                    .jdbcUrl())) {
+                for (String table : List.of("a", "b", "c", "d", "e", "f", "g")) {
+                    assertThat(client.outcomes(
+                                    "create table " + table + " (id int)", "insert into " + table + " values (1)"))
+                            .hasSize(2);
+                }
+            }
+        }
+    }
+
+    @Test
     void conditionWithTheClockOfTheDatabaseNeedsRealTime() {
         assertThat(summary(
                         LeaseTestCase.class,

@@ -83,4 +83,9 @@ public interface Vocabulary {
         /** A client has left a group. */
         void left(long micros, String group, String client);
     }
+
+    /** {@return the faults that only a link of this system has} A test can aim such a fault before it makes the link. */
+    default Set<String> faultsOfLinks() {
+        return Set.of();
+    }
 }

@@ -312,7 +312,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 first.widestName(),
                 first.subjects().stream().map(first::nameForAnyClient).toList(),
                 isOfApplication,
-                isReadingOfTest(first) || callsOfTest.have(first));
+                isReadingOfTest(first) || callsOfTest.have(first),
+                first.subjects().stream().anyMatch(subject -> subject.kind().isEmpty()));
     }
 
     /** Without servers, the other end of a client can be an instance that listens. */

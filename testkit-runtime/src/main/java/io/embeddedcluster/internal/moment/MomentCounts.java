@@ -108,6 +108,7 @@ public record MomentCounts(
      *
      * @param isOfApplication false if the client belongs to the test
      * @param isReadingOfTest whether the test itself reads the queue, or makes the statement
+     * @param isStatement whether the name comes from the code of the application, and not from its data
      */
     public record Count(
             Moment moment,
@@ -115,7 +116,8 @@ public record MomentCounts(
             String widestName,
             List<String> namesForAnyClient,
             boolean isOfApplication,
-            boolean isReadingOfTest)
+            boolean isReadingOfTest,
+            boolean isStatement)
             implements Serializable {}
 
     /** {@return whether a send goes to one of these {@link #targets}} */
@@ -161,6 +163,12 @@ public record MomentCounts(
                 .toList();
         List<String> exactNames =
                 exact.stream().map(count -> count.moment().name()).toList();
+        // A poller can add a statement to only one run, and an application can have many tables.
+        List<String> inBoth =
+                exactNames.stream().filter(other.bySubject::containsKey).toList();
+        if (ofAnySubject.isStatement() && !inBoth.isEmpty()) {
+            return withoutReadings(inBoth, bySubject, other.bySubject);
+        }
         if (areShared(exactNames, other.bySubject)) {
             return withoutReadings(exactNames, bySubject, other.bySubject);
         }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.journal.Vocabularies;
 import io.embeddedcluster.world.MomentFaults;
 
 /**
@@ -38,7 +39,9 @@ public record MomentInjector(Moments moments, ActiveFaults chain, String moment,
         chain.endChain();
         ArmedFault.Aim aim = new ArmedFault.Aim(moment, call, fault);
         ArmedFault armed = new ArmedFault(moments, aim);
-        if (!armed.knownFaultTypes().contains(fault)) {
+        if (!armed.knownFaultTypes().contains(fault)
+                && Vocabularies.all().stream()
+                        .noneMatch(system -> system.faultsOfLinks().contains(fault))) {
             throw new IllegalArgumentException("fault: " + fault
                     + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");
         }

@@ -55,8 +55,9 @@ record RedisServers(RedisCluster redis, int port) implements Servers {
                     configs.merge(
                             name,
                             value,
-                            (earlier, later) ->
-                                    name.equals("save") && !later.isEmpty() ? (earlier + " " + later).strip() : later);
+                            (earlier, later) -> name.matches("save|rename-command") && !later.isEmpty()
+                                    ? (earlier + " " + later).strip()
+                                    : later);
                 });
         return configs;
     }

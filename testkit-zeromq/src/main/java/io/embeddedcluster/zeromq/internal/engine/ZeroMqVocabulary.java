@@ -9,4 +9,9 @@ public final class ZeroMqVocabulary implements Vocabulary {
     public Set<String> kinds() {
         return Vocabulary.words("connection-ended connection-ready connection-unreadable");
     }
+
+    @Override
+    public Set<String> faultsOfLinks() {
+        return Vocabulary.words("reset-binding-end reset-connecting-end silence slow-handshake stall-reader");
+    }
 }
