@@ -15,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -105,17 +108,52 @@ class RocketMqClusterTest {
 
     @Test
     @EmbeddedRocketMq
-    void topicWithAttributesIsRefused(RocketMqCluster rocket) {
+    void topicWithTheFlagOrderIsRefused(RocketMqCluster rocket) {
         assertThat(Wire.to(rocket.masterOf("broker-a"))
-                        .ask(RequestCode.UPDATE_AND_CREATE_TOPIC, "orders", Map.of("attributes", "+message.type=FIFO"))
+                        .ask(RequestCode.UPDATE_AND_CREATE_TOPIC, "orders", Map.of("order", "true"))
                         .remark())
-                .contains("no topics with attributes");
+                .contains("no topics with the flag order");
     }
 
     @Test
     @EmbeddedRocketMq
     void retryTopicHasItsRouteBeforeItsGroupExists(DefaultMQProducer producer) throws Exception {
         assertThat(producer.fetchPublishMessageQueues("%RETRY%shipping")).hasSize(1);
+    }
+
+    @Test
+    @EmbeddedRocketMq(groups = 2)
+    void retryTopicIsOnlyOnTheBrokersOfTheTopic(
+            RocketMqCluster rocket, DefaultMQProducer producer, DefaultMQPushConsumer consumer) throws Exception {
+        Wire.to(rocket.masterOf("broker-b"))
+                .ask(
+                        RequestCode.UPDATE_AND_CREATE_TOPIC,
+                        "orders",
+                        Map.of("readQueueNums", "1", "writeQueueNums", "1", "perm", "6"));
+        consumer.subscribe("orders", "*");
+        consumer.registerMessageListener(
+                (MessageListenerConcurrently) (orders, context) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS);
+        consumer.start();
+        rocket.await().until("the consumer has joined", () -> rocket.consumerCount(consumer.getConsumerGroup()) == 1);
+
+        assertThat(producer.fetchPublishMessageQueues("%RETRY%" + consumer.getConsumerGroup()))
+                .extracting(MessageQueue::getBrokerName)
+                .containsExactly("broker-b");
+    }
+
+    @Test
+    @EmbeddedRocketMq(replicasPerGroup = 2, topics = "orders:1", config = "allAckInSyncStateSet=true")
+    void deletedMessagesStayAwayAfterAFailover(RocketMqCluster rocket) {
+        Wire master = Wire.to(rocket.masterOf("broker-a"));
+        master.send("old");
+        master.ask(RequestCode.DELETE_TOPIC_IN_BROKER, "orders", Map.of());
+        master.send("new");
+        rocket.await().isRecovered();
+
+        rocket.masterOf("broker-a").kill();
+
+        assertThat(rocket.messages("orders")).containsExactly("new");
+        assertThat(rocket.check().summary()).contains(" 0 lost");
     }
 
     @Test

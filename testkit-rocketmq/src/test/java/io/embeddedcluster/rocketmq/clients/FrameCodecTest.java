@@ -31,7 +31,8 @@ class FrameCodecTest {
         }
 
         assertThat(reader.next(bytes.slice(bytes.limit() - 1, 1)))
-                .isEqualTo(new Frame(310, 7, 0, TEXT, Map.of("i", TEXT), StandardCharsets.UTF_8.encode(TEXT)));
+                .extracting(Frame::code, Frame::opaque, Frame::flags, Frame::remark, Frame::fields, Frame::body)
+                .containsExactly(310, 7, 0, TEXT, Map.of("i", TEXT), StandardCharsets.UTF_8.encode(TEXT));
     }
 
     @Test

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.MessageSelector;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
@@ -32,9 +35,19 @@ class RefusalsTest extends WithClients {
         }
     }
 
-    /** The codes ask for an assignment, pop a message, create a user, and send a reply. */
+    @Test
+    void tlsWithoutHttp2FailsInTheHandshake() throws Exception {
+        try (Socket plain = connect(cluster.nameServerAddress());
+                SSLSocket socket = (SSLSocket) SSLContext.getDefault()
+                        .getSocketFactory()
+                        .createSocket(plain, "127.0.0.1", plain.getPort(), true)) {
+            assertThatThrownBy(socket::startHandshake).hasRootCauseInstanceOf(EOFException.class);
+        }
+    }
+
+    /** The codes ask for an assignment, pop a message, and create a user. */
     @ParameterizedTest
-    @CsvSource({"400, no POP consumers", "200050, no POP consumers", "3001, no ACLs", "325, no request and reply"})
+    @CsvSource({"400, no POP consumers", "200050, no POP consumers", "3001, no ACLs"})
     void requestOfAMissingFeatureGetsAdvice(int code, String advice) throws Exception {
         try (Socket socket = connect(cluster.masterOf("broker-a").address())) {
             Channels.newChannel(socket.getOutputStream())
@@ -57,7 +70,7 @@ class RefusalsTest extends WithClients {
     }
 
     @Test
-    void sendWithCredentialsIsRefused() throws Exception {
+    void credentialsAreIgnoredAsByABrokerWithoutAcls() throws Exception {
         // AclClientRPCHook adds these fields, but version 4.9 has it in another jar.
         DefaultMQProducer producer = started(new DefaultMQProducer("shop", new RPCHook() {
             @Override
@@ -70,8 +83,9 @@ class RefusalsTest extends WithClients {
             public void doAfterResponse(String address, RemotingCommand request, RemotingCommand response) {}
         }));
 
-        assertThatThrownBy(() -> producer.send(order("coat"))).hasMessageContaining("the testkit has no ACLs");
-        assertThat(cluster.messages(ORDERS)).isEmpty();
+        producer.send(order("coat"));
+
+        assertThat(cluster.messages(ORDERS)).containsExactly("coat");
     }
 
     private static Socket connect(String address) throws IOException {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /** The parts of one run of a broker that its handlers and its replication share. */
 public final class Broker {
@@ -20,6 +21,7 @@ public final class Broker {
     private final NodeObserver observer;
     private final MessageStore store;
     private final Topics topics;
+    private final Traffic traffic;
     private final SortedMap<String, Copied> copied = new TreeMap<>();
     private final List<Runnable> listeners = new ArrayList<>();
     private Replication replication = Replication.ALONE;
@@ -31,6 +33,7 @@ public final class Broker {
         this.observer = new NodeObserver(host, List.of(setup.observer()));
         this.store = new MessageStore(host, setup);
         this.topics = new Topics(new MetadataFile(host, setup, "topics"));
+        this.traffic = new Traffic(host.clock());
         copied.put("topics", topics);
     }
 
@@ -70,6 +73,11 @@ public final class Broker {
         return topics;
     }
 
+    /** {@return the counts of messages for tools} */
+    public Traffic traffic() {
+        return traffic;
+    }
+
     /** {@return the state that a slave copies late, by name} Each part of the broker adds its own state before the start. */
     public SortedMap<String, Copied> copied() {
         return copied;
@@ -103,6 +111,21 @@ public final class Broker {
     /** {@return the end of the queue for consumers} Messages that the replicas in sync still lack do not count. */
     public long maxOffset(QueueName queue) {
         return store.countBelow(queue, replication.readableOffset());
+    }
+
+    /** {@return the offset of the first message of a queue whose time passes the test, or the end of the queue} */
+    public long firstOffset(QueueName queue, LongPredicate isLateEnough) {
+        long low = 0;
+        long high = maxOffset(queue);
+        while (low < high) {
+            long middle = (low + high) / 2;
+            if (isLateEnough.test(store.storeMillis(queue, middle))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
     }
 
     /** Reports an event to the observer of the cluster. */

@@ -1,7 +1,10 @@
 package io.embeddedcluster.rocketmq.internal.broker;
 
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -9,7 +12,8 @@ import java.util.regex.Pattern;
  *
  * @param perm the sum of {@link #READ}, {@link #WRITE} and {@link #INHERIT}, as far as they apply
  */
-public record TopicConfig(String name, int readQueueCount, int writeQueueCount, int perm) {
+public record TopicConfig(
+        String name, int readQueueCount, int writeQueueCount, int perm, Map<String, String> attributes) {
 
     /** Consumers may read the topic. */
     public static final int READ = 4;
@@ -21,6 +25,15 @@ public record TopicConfig(String name, int readQueueCount, int writeQueueCount, 
     public static final int INHERIT = 1;
 
     private static final Pattern NAME = Pattern.compile("[%|a-zA-Z0-9_-]+");
+
+    public TopicConfig {
+        attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
+    }
+
+    /** Makes a topic without attributes. */
+    public TopicConfig(String name, int readQueueCount, int writeQueueCount, int perm) {
+        this(name, readQueueCount, writeQueueCount, perm, Map.of());
+    }
 
     /** {@return a topic that clients may read and write} */
     public static TopicConfig of(String name, int queueCount) {
@@ -36,7 +49,7 @@ public record TopicConfig(String name, int readQueueCount, int writeQueueCount, 
             return Optional.of(
                     "The specified topic: " + name + ", contains illegal characters, allowing only ^" + NAME + "$");
         }
-        if (name.startsWith(SystemTopics.RETRY_PREFIX) || name.startsWith(SystemTopics.DEAD_LETTER_PREFIX)) {
+        if (SystemTopics.isOfGroup(name)) {
             return name.length() <= 255
                     ? Optional.empty()
                     : Optional.of("The specified topic is DLQ or Retry topic: " + name
@@ -57,6 +70,6 @@ public record TopicConfig(String name, int readQueueCount, int writeQueueCount, 
         String letters = (permits(READ) ? "R" : "-") + (permits(WRITE) ? "W" : "-") + (permits(INHERIT) ? "X" : "-");
         return "TopicConfig [topicName=" + name + ", readQueueNums=" + readQueueCount + ", writeQueueNums="
                 + writeQueueCount + ", perm=" + letters
-                + ", topicFilterType=SINGLE_TAG, topicSysFlag=0, order=false, attributes={}]";
+                + ", topicFilterType=SINGLE_TAG, topicSysFlag=0, order=false, attributes=" + attributes + "]";
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.rocketmq.internal.broker;
 
 import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
+import io.embeddedcluster.rocketmq.internal.store.MessageProperties;
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ public final class Topics implements Copied {
 
     void recover(NodeSetup setup) {
         file.read().ifPresentOrElse(this::load, () -> {
+            byName.put(SystemTopics.REPLIES, TopicConfig.of(SystemTopics.REPLIES, 1));
             setup.topics().forEach((name, queueCount) -> byName.put(name, TopicConfig.of(name, queueCount)));
             if (setup.config().booleanValue("autoCreateTopicEnable")) {
                 int count = setup.config().intValue("defaultTopicQueueNums");
@@ -57,6 +59,13 @@ public final class Topics implements Copied {
         return topic;
     }
 
+    /** Removes a topic, if it exists. */
+    public void remove(String name) {
+        if (byName.remove(name) != null) {
+            changed();
+        }
+    }
+
     /** Runs the listener after each change. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
@@ -71,7 +80,7 @@ public final class Topics implements Copied {
     public ByteBuffer snapshot() {
         return StandardCharsets.UTF_8.encode(byName.values().stream()
                 .map(topic -> topic.name() + " " + topic.readQueueCount() + " " + topic.writeQueueCount() + " "
-                        + topic.perm())
+                        + topic.perm() + " " + MessageProperties.format(topic.attributes()))
                 .collect(Collectors.joining("\n")));
     }
 
@@ -89,13 +98,14 @@ public final class Topics implements Copied {
                 .decode(snapshot.duplicate())
                 .toString()
                 .lines()
-                .map(line -> line.split(" "))
+                .map(line -> line.split(" ", -1))
                 .forEach(words -> byName.put(
                         words[0],
                         new TopicConfig(
                                 words[0],
                                 Integer.parseInt(words[1]),
                                 Integer.parseInt(words[2]),
-                                Integer.parseInt(words[3]))));
+                                Integer.parseInt(words[3]),
+                                MessageProperties.parse(words[4]))));
     }
 }

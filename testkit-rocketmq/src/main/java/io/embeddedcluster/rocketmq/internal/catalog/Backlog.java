@@ -24,8 +24,7 @@ record Backlog(String topic, long storedCount, Map<String, Long> lags) {
     /** {@return the backlogs of all topics of the application} Threading: the event loop of the node. */
     static List<Backlog> ofTopics(BrokerNode node) {
         return node.broker().topics().all().stream()
-                .filter(topic ->
-                        !SystemTopics.isReserved(topic.name()) && !topic.name().equals(SystemTopics.AUTO_CREATE))
+                .filter(topic -> !SystemTopics.isOfBroker(topic.name()))
                 .map(topic -> of(node, topic))
                 .toList();
     }

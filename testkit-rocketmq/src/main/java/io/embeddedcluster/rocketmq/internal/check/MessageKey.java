@@ -28,6 +28,6 @@ record MessageKey(String topic, String id, int retryCount, long checksum) {
     }
 
     boolean isOfConsumer() {
-        return topic.startsWith(SystemTopics.RETRY_PREFIX) || topic.startsWith(SystemTopics.DEAD_LETTER_PREFIX);
+        return SystemTopics.isOfGroup(topic);
     }
 }

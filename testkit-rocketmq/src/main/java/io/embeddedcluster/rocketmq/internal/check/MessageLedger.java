@@ -82,6 +82,8 @@ public final class MessageLedger implements ClusterObserver {
                             .ifPresent(finding -> note(finding.getKey(), stored, finding.getValue())));
         } else if (event instanceof BrokerEvent.Pulled pull) {
             skips.note(layout.groupOf(node), pull);
+        } else if (event instanceof BrokerEvent.TopicDeleted deletion) {
+            skips.note(layout.groupOf(node), deletion);
         } else if (event instanceof BrokerEvent.TransactionEnded end) {
             noteEnd(node, end);
         } else if (event instanceof FailoverEvent.Acknowledged ack) {

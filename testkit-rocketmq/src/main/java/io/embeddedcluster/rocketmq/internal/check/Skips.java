@@ -39,6 +39,17 @@ final class Skips {
     /** For each topic, the last pull of each group. */
     private final Map<String, Map<String, BrokerEvent.Pulled>> lastPulls = new HashMap<>();
 
+    /** For a group of brokers and a topic, the log offset of its last deletion. */
+    private final Map<List<String>, Long> deletions = new HashMap<>();
+
+    void note(String brokerGroup, BrokerEvent.TopicDeleted deletion) {
+        deletions.put(List.of(brokerGroup, deletion.topic()), deletion.logOffset());
+        lastPulls.remove(deletion.topic());
+        lanes.keySet()
+                .removeIf(lane -> lane.brokerGroup().equals(brokerGroup)
+                        && lane.queue().topic().equals(deletion.topic()));
+    }
+
     void note(String brokerGroup, BrokerEvent.Pulled pull) {
         String topic = pull.queue().topic();
         if (topic.startsWith(SystemTopics.RETRY_PREFIX)) {
@@ -55,6 +66,9 @@ final class Skips {
     /** {@return the groups that do not get a message of this group of brokers} */
     List<Skip> of(String brokerGroup, StoredMessage stored) {
         QueueName queue = QueueName.of(stored.message());
+        if (stored.logOffset() < deletions.getOrDefault(List.of(brokerGroup, queue.topic()), 0L)) {
+            return List.of();
+        }
         List<Skip> skips = new ArrayList<>();
         Map<String, BrokerEvent.Pulled> readers = lastPulls.getOrDefault(queue.topic(), Map.of());
         List<String> takers = readers.keySet().stream()

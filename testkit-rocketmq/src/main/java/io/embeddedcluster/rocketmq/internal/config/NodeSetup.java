@@ -21,7 +21,8 @@ public record NodeSetup(
         Map<String, Integer> topics,
         ClusterObserver observer,
         Function<String, NodeCrash> crash,
-        Predicate<String> hasBug) {
+        Predicate<String> hasBug,
+        TlsRefusal tls) {
 
     public NodeSetup {
         topics = Collections.unmodifiableMap(new TreeMap<>(topics));

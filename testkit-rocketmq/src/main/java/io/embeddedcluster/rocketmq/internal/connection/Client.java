@@ -3,23 +3,39 @@ package io.embeddedcluster.rocketmq.internal.connection;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.passage.Outbox;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.FrameReader;
 import io.embeddedcluster.rocketmq.internal.wire.MalformedFrameException;
+import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
+import io.embeddedcluster.rocketmq.internal.wire.Software;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The connection of one client. It has many requests at a time, and their responses leave in any order. */
 public final class Client implements StreamHandler {
+
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
+    private static final Duration HANDSHAKE_LIMIT = Duration.ofMinutes(1);
 
     final Handlers node;
     private final Stream stream;
     private final Outbox outbox;
     private final FrameReader reader = new FrameReader();
     private final List<Runnable> whenEnded = new ArrayList<>();
+    private final Map<Integer, Consumer<Optional<Frame>>> calls = new TreeMap<>();
     private String id = "";
+    private Software software = Software.OURS;
+    private @Nullable Consumer<ByteBuffer> handshake;
+    private int callCount;
     private boolean hasSpoken;
     private boolean isOpen = true;
 
@@ -44,9 +60,15 @@ public final class Client implements StreamHandler {
         return id;
     }
 
-    /** Notes the id from a heartbeat. */
-    public void identify(String clientId) {
+    /** {@return the software that has sent the last heartbeat} */
+    public Software software() {
+        return software;
+    }
+
+    /** Notes the sender of a heartbeat. */
+    public void identify(String clientId, Software ofClient) {
         id = clientId;
+        software = ofClient;
     }
 
     /** {@return whether the connection still exists} */
@@ -68,6 +90,21 @@ public final class Client implements StreamHandler {
         outbox.sendMessage(() -> send(request), () -> EdgeRequests.of(this, request, EdgeRequest.MESSAGE));
     }
 
+    /** Sends a request of the broker. The callback gets the response, or nothing after ten seconds. */
+    public void call(RequestCode code, Map<String, String> fields, ByteBuffer body, Consumer<Optional<Frame>> done) {
+        int opaque = ++callCount;
+        Timers.Timer deadline = node.host.timers().schedule(CALL_LIMIT, () -> endCall(opaque, null));
+        calls.put(opaque, response -> {
+            deadline.cancel();
+            done.accept(response);
+        });
+        send(new Frame(code.number(), opaque, 0, "", fields, body));
+    }
+
+    private void endCall(int opaque, @Nullable Frame response) {
+        Optional.ofNullable(calls.remove(opaque)).ifPresent(done -> done.accept(Optional.ofNullable(response)));
+    }
+
     /** Sends a frame that no fault selects. */
     public void send(Frame frame) {
         stream.send(frame.encode());
@@ -80,10 +117,16 @@ public final class Client implements StreamHandler {
             Unsupported.adviceOnConnection(bytes.get(bytes.position())).ifPresent(this::refuse);
         }
         ByteBuffer rest = bytes.slice();
+        if (handshake != null) {
+            handshake.accept(rest);
+            return;
+        }
         try {
             while (isOpen && rest.hasRemaining()) {
                 Frame frame = reader.next(rest);
-                if (frame != null && !frame.isResponse()) {
+                if (frame != null && frame.isResponse()) {
+                    endCall(frame.opaque(), frame);
+                } else if (frame != null) {
                     new Exchange(this, frame).begin();
                 }
             }
@@ -94,10 +137,14 @@ public final class Client implements StreamHandler {
 
     private void refuse(String advice) {
         node.warnOnce(advice);
-        if (advice.equals(Unsupported.GRPC)) {
+        if (advice.equals(Unsupported.TLS)) {
+            node.host.journal().record("request-refused", "peer=" + peer() + " reason=" + advice);
+            handshake = node.tls.begin(Unsupported.goAway(), stream::send, () -> close(advice));
+            node.host.timers().scheduleLoosely(HANDSHAKE_LIMIT, () -> close(advice));
+        } else {
             stream.send(Unsupported.goAway());
+            close(advice);
         }
-        close(advice);
     }
 
     /** Closes the connection after all earlier data, and writes the reason into the journal. */

@@ -3,8 +3,9 @@ package io.embeddedcluster.rocketmq.internal.connection;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
-import io.embeddedcluster.internal.observer.ClusterObserver;
 import io.embeddedcluster.internal.observer.NodeObserver;
+import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
+import io.embeddedcluster.rocketmq.internal.config.TlsRefusal;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
@@ -27,14 +28,16 @@ public final class Handlers {
 
     final Host host;
     final NodeObserver observer;
+    final TlsRefusal tls;
     private final Map<RequestCode, Consumer<Exchange>> byCode = new EnumMap<>(RequestCode.class);
     private final Set<String> warnings = new TreeSet<>();
     private final Set<String> peers = new TreeSet<>();
 
     /** Makes a table without handlers. */
-    public Handlers(Host host, ClusterObserver observer) {
+    public Handlers(Host host, NodeSetup setup) {
         this.host = host;
-        this.observer = new NodeObserver(host, List.of(observer));
+        this.observer = new NodeObserver(host, List.of(setup.observer()));
+        this.tls = setup.tls();
     }
 
     /** Adds a handler that answers now or later. It may throw {@link RequestException} instead. */
@@ -64,7 +67,7 @@ public final class Handlers {
 
     void serve(Exchange exchange) {
         try {
-            refuseCredentials(exchange.request());
+
             byCode.getOrDefault(RequestCode.of(exchange.request().code()), this::refuse)
                     .accept(exchange);
         } catch (RequestException refusal) {
@@ -72,19 +75,12 @@ public final class Handlers {
         }
     }
 
-    /** A request for a route may pass, because a client reports each refusal of it as a missing topic. */
-    private void refuseCredentials(Frame request) {
-        if (request.fields().containsKey("AccessKey")
-                && request.code() != RequestCode.GET_ROUTEINFO_BY_TOPIC.number()) {
-            warnOnce(Unsupported.CREDENTIALS);
-            throw new RequestException(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, Unsupported.CREDENTIALS);
-        }
-    }
-
-    private void refuse(Exchange exchange) {
+    /** Refuses a request. A client can turn a refusal into an empty result, so the log names each kind of refused request. */
+    public void refuse(Exchange exchange) {
         int code = exchange.request().code();
         Optional<String> advice = Unsupported.adviceOnRequest(code);
-        advice.ifPresent(this::warnOnce);
+        warnOnce(advice.orElse(
+                "the testkit does not serve request type " + code + "; do not trust an empty result of this call"));
         host.journal().record("request-refused", "peer=" + exchange.client().peer() + " code=" + code);
         exchange.answer(Frame.response(ResponseCode.REQUEST_CODE_NOT_SUPPORTED)
                 .withRemark(" request type " + code + " not supported"

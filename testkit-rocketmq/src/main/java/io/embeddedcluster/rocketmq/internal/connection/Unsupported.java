@@ -7,11 +7,10 @@ import java.util.Optional;
 /** Recognizes the features of RocketMQ that our nodes do not have, and says what to do instead. */
 final class Unsupported {
 
-    static final String GRPC = "the testkit does not serve the gRPC client (rocketmq-client-java); use rocketmq-client";
+    private static final String GRPC =
+            "the testkit does not serve the gRPC client (rocketmq-client-java); use rocketmq-client";
 
-    static final String CREDENTIALS =
-            "the testkit has no ACLs and cannot check credentials; remove the access key from the client";
-    private static final String TLS =
+    static final String TLS =
             "the testkit serves neither TLS nor the gRPC client (rocketmq-client-java); use rocketmq-client without TLS";
     private static final int TLS_HANDSHAKE = 0x16;
     private static final int HTTP2_SETTINGS = 4;
@@ -27,9 +26,7 @@ final class Unsupported {
         if ((code >= 50 && code <= 54) || (code >= 3001 && code <= 3010)) {
             return Optional.of("the testkit has no users and no ACLs; test them against a real broker");
         }
-        return code >= 324 && code <= 326
-                ? Optional.of("the testkit has no request and reply; send the reply to a topic")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** No frame begins with one of these bytes, because it would be too long. */

@@ -45,6 +45,9 @@ public sealed interface BrokerEvent extends ClusterEvent {
             boolean hasMemberWithoutTopic)
             implements BrokerEvent {}
 
+    /** A master has deleted a topic, with its messages before this log offset. */
+    record TopicDeleted(String topic, long logOffset) implements BrokerEvent {}
+
     /** The broker has ended a transaction. A producer can end one transaction more than once. */
     record TransactionEnded(StoredMessage half, Outcome outcome) implements BrokerEvent {}
 

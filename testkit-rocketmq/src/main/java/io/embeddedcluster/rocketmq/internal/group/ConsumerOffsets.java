@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The committed offsets of consumer groups. They reach the disk only from time to time, so a crash takes them back. */
 public final class ConsumerOffsets implements Copied {
@@ -18,6 +20,8 @@ public final class ConsumerOffsets implements Copied {
     private final Broker broker;
     private final MetadataFile file;
     private final Map<Place, Long> offsets = new LinkedHashMap<>();
+    private final Map<Place, Long> pulled = new LinkedHashMap<>();
+    private final Map<Place, Long> resets = new LinkedHashMap<>();
     private boolean isDirty;
 
     ConsumerOffsets(Broker broker) {
@@ -69,6 +73,51 @@ public final class ConsumerOffsets implements Copied {
                 .map(Place::group)
                 .distinct()
                 .toList();
+    }
+
+    /** {@return the topics of which this group has committed an offset} */
+    public List<String> topicsOf(String group) {
+        return offsets.keySet().stream()
+                .filter(place -> place.group().equals(group))
+                .map(place -> place.queue().topic())
+                .distinct()
+                .toList();
+    }
+
+    /** Notes the offset at which the next pull of a group begins. */
+    public void notePull(String group, QueueName queue, long nextOffset) {
+        pulled.put(new Place(group, queue), nextOffset);
+    }
+
+    /** {@return the offset after the last pull of a group in this run, or 0} */
+    public long pulled(String group, QueueName queue) {
+        return pulled.getOrDefault(new Place(group, queue), 0L);
+    }
+
+    /** Moves the offset of a group, and keeps it for the next pull. */
+    public void reset(String group, QueueName queue, long offset) {
+        put(new Place(group, queue), offset);
+        resets.put(new Place(group, queue), offset);
+    }
+
+    /** {@return whether the offset was reset, and no pull has learned it yet} */
+    public boolean isReset(String group, QueueName queue) {
+        return resets.containsKey(new Place(group, queue));
+    }
+
+    /** {@return the offset of a reset, or null} Only one call gets it. */
+    public @Nullable Long takeReset(String group, QueueName queue) {
+        return resets.remove(new Place(group, queue));
+    }
+
+    /** Forgets the offsets of all groups in a topic. */
+    public void removeTopic(String topic) {
+        remove(place -> place.queue().topic().equals(topic));
+    }
+
+    void remove(Predicate<Place> isGone) {
+        List.of(offsets, pulled, resets).forEach(table -> table.keySet().removeIf(isGone));
+        isDirty = true;
     }
 
     @Override

@@ -40,7 +40,8 @@ public final class GroupConfigs implements Copied {
         return byName.get(name);
     }
 
-    boolean exists(String name) {
+    /** {@return whether the group exists} */
+    public boolean exists(String name) {
         return byName.containsKey(name);
     }
 
@@ -59,6 +60,11 @@ public final class GroupConfigs implements Copied {
 
     void put(GroupConfig group) {
         byName.put(group.groupName(), group);
+        file.write(snapshot());
+    }
+
+    void remove(String name) {
+        byName.remove(name);
         file.write(snapshot());
     }
 

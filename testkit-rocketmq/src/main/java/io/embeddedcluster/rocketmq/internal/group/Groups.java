@@ -50,6 +50,7 @@ public final class Groups {
         handlers.answer(RequestCode.UNLOCK_BATCH_MQ, locks::unlock);
         handlers.answer(RequestCode.CHECK_CLIENT_CONFIG, Groups::checkFilter);
         handlers.answer(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, this::configure);
+        handlers.answer(RequestCode.DELETE_SUBSCRIPTIONGROUP, this::delete);
     }
 
     /** Reads the groups and offsets of earlier runs. */
@@ -94,7 +95,7 @@ public final class Groups {
     private void heartbeat(Exchange exchange) {
         Json body = Json.read(exchange.request().body());
         Client client = exchange.client();
-        client.identify(body.string("clientID"));
+        client.identify(body.string("clientID"), exchange.request().software());
         members.heardFrom(client);
         boolean hasNewTopic = false;
         for (Json consumer : body.objects("consumerDataSet")) {
@@ -162,6 +163,9 @@ public final class Groups {
                     ResponseCode.INVALID_PARAMETER,
                     (request.fields().containsKey("queueId") ? "Offset" : "QueueId") + " is null, topic is " + topic);
         }
+        if (offsets.isReset(group, queueOf(request))) {
+            return Frame.success().withRemark("Offset has been previously reset");
+        }
         offsets.commit(group, queueOf(request), request.longField("commitOffset"));
         return Frame.success();
     }
@@ -194,6 +198,15 @@ public final class Groups {
                     "the testkit has only the defaults of retryQueueNums, brokerId and notifyConsumerIdsChangedEnable");
         }
         configs.put(group);
+        return Frame.success();
+    }
+
+    private Frame delete(Frame request) {
+        String group = request.field("groupName");
+        configs.remove(group);
+        if (request.field("cleanOffset", "").equals("true")) {
+            offsets.remove(place -> place.group().equals(group));
+        }
         return Frame.success();
     }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -92,6 +93,24 @@ public final class Members {
         return open.isEmpty() ? null : open.get(Math.floorMod(turn++, open.size()));
     }
 
+    /** {@return the producers of a group} */
+    public List<Client> producersOf(String group) {
+        return List.copyOf(producers.getOrDefault(group, Set.of()));
+    }
+
+    /** {@return a connection of the producer with this client id} */
+    public Optional<Client> producer(String clientId) {
+        return producers.values().stream()
+                .flatMap(Set::stream)
+                .filter(client -> client.isOpen() && client.id().equals(clientId))
+                .reduce((older, younger) -> younger);
+    }
+
+    /** {@return how the group consumes, with the names and values of its last heartbeat} */
+    public Map<String, String> modesOf(String group) {
+        return Collections.unmodifiableMap(find(group).modes);
+    }
+
     private ConsumerGroup find(String group) {
         ConsumerGroup found = consumers.get(group);
         return found == null ? new ConsumerGroup(group) : found;
@@ -130,9 +149,13 @@ public final class Members {
         List<Subscription> wanted = consumer.objects("subscriptionDataSet").stream()
                 .map(Subscription::of)
                 .toList();
+        Map<String, String> modes = new TreeMap<>();
+        List.of("consumeFromWhere", "consumeType", "messageModel")
+                .forEach(mode -> modes.put(mode, consumer.string(mode, "")));
         boolean isBroadcasting = consumer.string("messageModel", "").equals("BROADCASTING");
         ConsumerGroup group = consumers.computeIfAbsent(name, ConsumerGroup::new);
         group.isBroadcasting = isBroadcasting;
+        group.modes.putAll(modes);
         group.ofMembers.put(client, wanted);
         boolean isNew = group.clients.add(client);
         if (isNew) {
@@ -163,6 +186,7 @@ public final class Members {
         private final Set<Client> clients = new LinkedHashSet<>();
         private final SortedMap<String, Subscription> subscriptions = new TreeMap<>();
         private final Map<Client, List<Subscription>> ofMembers = new LinkedHashMap<>();
+        private final Map<String, String> modes = new TreeMap<>();
         private boolean isBroadcasting;
         private int guestCount;
 

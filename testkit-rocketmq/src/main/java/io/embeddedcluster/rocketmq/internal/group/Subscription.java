@@ -1,6 +1,11 @@
 package io.embeddedcluster.rocketmq.internal.group;
 
 import io.embeddedcluster.rocketmq.internal.wire.Json;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * What a consumer group wants from one topic.
@@ -16,5 +21,25 @@ public record Subscription(String topic, String type, String expression, long ve
                 json.string("expressionType", "TAG"),
                 json.string("subString", "*"),
                 json.number("subVersion", 0));
+    }
+
+    /** {@return whether the expression has tags, such as {@code paid || shipped}} */
+    public boolean isByTags() {
+        return type.isEmpty() || type.equals("TAG");
+    }
+
+    /** {@return whether the tag of a message does not count} */
+    public boolean wantsAllTags() {
+        return !isByTags() || expression.isEmpty() || expression.equals("*");
+    }
+
+    /** {@return the tags that the expression names} */
+    public SortedSet<String> tags() {
+        return wantsAllTags()
+                ? Collections.emptySortedSet()
+                : Arrays.stream(expression.split("\\|\\|"))
+                        .map(String::trim)
+                        .filter(tag -> !tag.isEmpty())
+                        .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -37,6 +37,9 @@ public final class Messaging {
         handlers.on(RequestCode.SEND_MESSAGE, sends::serve);
         handlers.on(RequestCode.SEND_MESSAGE_V2, sends::serve);
         handlers.on(RequestCode.SEND_BATCH_MESSAGE, sends::serve);
+        Replies replies = new Replies(broker, appender, sends, groups.members());
+        handlers.on(RequestCode.SEND_REPLY_MESSAGE, replies::serve);
+        handlers.on(RequestCode.SEND_REPLY_MESSAGE_V2, replies::serve);
         handlers.on(RequestCode.PULL_MESSAGE, pulls::serve);
         handlers.on(RequestCode.LITE_PULL_MESSAGE, pulls::serve);
         handlers.on(RequestCode.CONSUMER_SEND_MSG_BACK, retries::sendBack);

@@ -43,18 +43,9 @@ final class Positions {
         QueueName queue = queueOf(request);
         long millis = request.longField("timestamp");
         boolean isUpper = request.field("boundaryType", "").equalsIgnoreCase("upper");
-        long low = 0;
-        long high = broker.maxOffset(queue);
-        while (low < high) {
-            long middle = (low + high) / 2;
-            long storeMillis = broker.store().message(queue, middle).storeMillis();
-            if (storeMillis < millis || (isUpper && storeMillis == millis)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return isUpper ? Math.max(0, low - 1) : low;
+        return isUpper
+                ? Math.max(0, broker.firstOffset(queue, stored -> stored > millis) - 1)
+                : broker.firstOffset(queue, stored -> stored >= millis);
     }
 
     private long firstMillis(QueueName queue) {

@@ -2,10 +2,11 @@ package io.embeddedcluster.rocketmq.internal.messaging;
 
 import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.broker.Traffic;
 import io.embeddedcluster.rocketmq.internal.connection.Client;
 import io.embeddedcluster.rocketmq.internal.connection.Exchange;
 import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
-import io.embeddedcluster.rocketmq.internal.group.Members;
+import io.embeddedcluster.rocketmq.internal.group.Groups;
 import io.embeddedcluster.rocketmq.internal.group.Subscription;
 import io.embeddedcluster.rocketmq.internal.store.MessageProperties;
 import io.embeddedcluster.rocketmq.internal.store.QueueName;
@@ -33,7 +34,7 @@ record Pull(
         long offset,
         int mostMessages,
         TagFilter filter,
-        Members members) {
+        Groups groups) {
 
     private static final int MOST_MESSAGES = 32;
     private static final int MOST_BYTES = 256 << 10;
@@ -42,7 +43,10 @@ record Pull(
     /** Answers with what the queue has now. */
     void answer(Broker broker) {
         long maxOffset = broker.maxOffset(queue);
-        if (offset >= 0 && offset < maxOffset) {
+        Long reset = groups.offsets().takeReset(group, queue);
+        if (reset != null) {
+            answer(ResponseCode.PULL_OFFSET_MOVED, "OFFSET_RESET", reset, maxOffset, List.of());
+        } else if (offset >= 0 && offset < maxOffset) {
             deliver(broker, maxOffset);
         } else if (!broker.replication().isMaster()) {
             // The broker has become a slave while the pull waited. A slave corrects no offset.
@@ -88,6 +92,7 @@ record Pull(
         if (found.isEmpty()) {
             answer(ResponseCode.PULL_RETRY_IMMEDIATELY, "NO_MATCHED_MESSAGE", next, maxOffset, records);
         } else {
+            broker.traffic().add(new Traffic.Counter(queue.topic(), group), found.size());
             exchange.whenAnswered(code ->
                     broker.tell(new BrokerEvent.Delivered(exchange.client().address(), group, found)));
             answer(ResponseCode.SUCCESS, "FOUND", next, maxOffset, records);
@@ -101,10 +106,10 @@ record Pull(
     /** Reports which messages before an offset the consumer gets. The client filters the found messages again, by its own subscription. */
     void report(Broker broker, long endOffset, List<StoredMessage> found) {
         Map<Client, TagFilter> filters = new LinkedHashMap<>();
-        Map<Client, List<Subscription>> subscriptions = members.subscriptionsOfMembers(group);
+        Map<Client, List<Subscription>> subscriptions = groups.members().subscriptionsOfMembers(group);
         subscriptions.forEach((member, all) -> all.stream()
                 .filter(subscription -> subscription.topic().equals(queue.topic()))
-                .forEach(subscription -> filters.put(member, TagFilter.of(subscription.expression()))));
+                .forEach(subscription -> filters.put(member, TagFilter.of(subscription))));
         TagFilter own = filters.getOrDefault(exchange.client(), filter);
         List<Long> taken = found.stream()
                 .filter(stored -> own.passesClient(tag(stored)))
@@ -126,6 +131,7 @@ record Pull(
     }
 
     private void answer(ResponseCode code, String status, long nextOffset, long maxOffset, List<ByteBuffer> records) {
+        groups.offsets().notePull(group, queue, nextOffset);
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("nextBeginOffset", Long.toString(nextOffset));
         fields.put("maxOffset", Long.toString(maxOffset));

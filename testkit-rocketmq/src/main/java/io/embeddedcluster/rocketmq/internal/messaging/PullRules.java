@@ -74,7 +74,7 @@ record PullRules(Broker broker, Groups groups, Exchange exchange, String group) 
             throw new RequestException(
                     ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");
         }
-        return TagFilter.of(subscription.expression());
+        return TagFilter.of(subscription);
     }
 
     private boolean hasOwnSubscription() {

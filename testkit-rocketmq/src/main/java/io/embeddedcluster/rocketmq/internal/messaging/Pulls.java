@@ -6,6 +6,7 @@ import io.embeddedcluster.rocketmq.internal.connection.Exchange;
 import io.embeddedcluster.rocketmq.internal.group.Groups;
 import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
+import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ final class Pulls {
                 request.longField("queueOffset"),
                 request.intField("maxMsgNums"),
                 rules.tagFilter(queue.topic()),
-                groups.members());
+                groups);
         if (pull.offset() <= broker.maxOffset(queue)) {
             pull.report(broker, pull.offset(), List.of());
         }
@@ -60,6 +61,7 @@ final class Pulls {
         }
         if ((flags & MAY_WAIT) != 0
                 && waitMillis > 0
+                && !groups.offsets().isReset(group, queue)
                 && pull.offset() == broker.maxOffset(queue)
                 && waiting.size() < MOST_WAITING) {
             waiting.put(
@@ -86,7 +88,13 @@ final class Pulls {
     private void endWait(Pull pull) {
         Objects.requireNonNull(waiting.remove(pull)).cancel();
         if (pull.exchange().client().isOpen()) {
-            pull.answer(broker);
+            try {
+                // A tool can have deleted or closed the topic during the wait.
+                new PullRules(broker, groups, pull.exchange(), pull.group()).readableQueue();
+                pull.answer(broker);
+            } catch (RequestException refusal) {
+                pull.exchange().answer(refusal.response());
+            }
         }
     }
 }

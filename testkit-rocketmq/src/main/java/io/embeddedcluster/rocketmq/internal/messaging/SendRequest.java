@@ -28,7 +28,8 @@ record SendRequest(Message message, boolean isBatch, String patternTopic, int ne
 
     static SendRequest of(Exchange exchange) {
         Frame frame = exchange.request();
-        boolean isLong = frame.code() == RequestCode.SEND_MESSAGE.number();
+        boolean isLong = frame.code() == RequestCode.SEND_MESSAGE.number()
+                || frame.code() == RequestCode.SEND_REPLY_MESSAGE.number();
         Message message = new Message(
                 frame.field(isLong ? "topic" : "b"),
                 frame.intField(isLong ? "queueId" : "e"),

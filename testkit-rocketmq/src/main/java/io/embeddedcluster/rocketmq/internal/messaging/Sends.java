@@ -2,6 +2,7 @@ package io.embeddedcluster.rocketmq.internal.messaging;
 
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
+import io.embeddedcluster.rocketmq.internal.broker.Traffic;
 import io.embeddedcluster.rocketmq.internal.config.Layout;
 import io.embeddedcluster.rocketmq.internal.connection.Client;
 import io.embeddedcluster.rocketmq.internal.connection.Exchange;
@@ -27,8 +28,7 @@ import java.util.random.RandomGenerator;
 final class Sends {
 
     /** The broker adds these to each response, and to each message that is not in a batch. */
-    private static final Map<String, String> REGION =
-            withRegion(Frame.success()).fields();
+    static final Map<String, String> REGION = withRegion(Frame.success()).fields();
 
     private final Broker broker;
     private final Appender appender;
@@ -61,6 +61,7 @@ final class Sends {
             exchange.answer(broker.replication().isMaster() ? withRegion(refused) : refused);
             return;
         }
+        broker.traffic().add(Traffic.Counter.ofSends(stored.get(0).message().topic()), stored.size());
         Messaging.report(broker, exchange, stored, request.isAwaited());
         Consumer<ResponseCode> done = code -> exchange.answer(receipt(code, request, queueId, stored));
         if (request.isAwaited()) {
@@ -70,12 +71,12 @@ final class Sends {
         }
     }
 
-    private static Frame withRegion(Frame response) {
+    static Frame withRegion(Frame response) {
         return response.with("MSG_REGION", "DefaultRegion").with("TRACE_ON", true);
     }
 
     /** As in RocketMQ, a send does not look whether the topic may be written: only routes do. */
-    private int queueId(SendRequest request, Client client) {
+    int queueId(SendRequest request, Client client) {
         TopicConfig topic = topicOf(request);
         int queueId = request.message().queueId();
         if (queueId >= Math.max(topic.readQueueCount(), topic.writeQueueCount())) {

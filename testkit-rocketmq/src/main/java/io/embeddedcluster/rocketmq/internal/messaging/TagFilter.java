@@ -1,20 +1,13 @@
 package io.embeddedcluster.rocketmq.internal.messaging;
 
-import java.util.Arrays;
+import io.embeddedcluster.rocketmq.internal.group.Subscription;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The tags of a subscription, such as {@code paid || shipped}. */
 record TagFilter(boolean wantsAll, SortedSet<String> tags) {
 
-    static TagFilter of(String expression) {
-        return new TagFilter(
-                expression.isEmpty() || expression.equals("*"),
-                Arrays.stream(expression.split("\\|\\|"))
-                        .map(String::trim)
-                        .filter(tag -> !tag.isEmpty())
-                        .collect(Collectors.toCollection(TreeSet::new)));
+    static TagFilter of(Subscription subscription) {
+        return new TagFilter(subscription.wantsAllTags(), subscription.tags());
     }
 
     /** A broker compares only the hash codes. */

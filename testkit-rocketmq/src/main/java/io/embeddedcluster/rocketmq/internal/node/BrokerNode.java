@@ -2,6 +2,10 @@ package io.embeddedcluster.rocketmq.internal.node;
 
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.rocketmq.internal.admin.ClientRequests;
+import io.embeddedcluster.rocketmq.internal.admin.KeySearch;
+import io.embeddedcluster.rocketmq.internal.admin.OffsetRequests;
+import io.embeddedcluster.rocketmq.internal.admin.StatisticsRequests;
 import io.embeddedcluster.rocketmq.internal.admin.TopicRequests;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
@@ -10,6 +14,7 @@ import io.embeddedcluster.rocketmq.internal.group.Groups;
 import io.embeddedcluster.rocketmq.internal.messaging.Messaging;
 import io.embeddedcluster.rocketmq.internal.replication.Replica;
 import io.embeddedcluster.rocketmq.internal.route.Registrar;
+import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +31,16 @@ public final class BrokerNode implements NodeProgram {
     /** Makes a broker that has not started. */
     public BrokerNode(Host host, NodeSetup setup) {
         this.broker = new Broker(host, setup);
-        this.handlers = new Handlers(host, setup.observer());
+        this.handlers = new Handlers(host, setup);
         this.registrar = new Registrar(broker);
         this.groups = new Groups(broker, registrar);
         this.messaging = new Messaging(broker, groups, handlers);
         groups.addTo(handlers);
-        new TopicRequests(broker, registrar).addTo(handlers);
+        new TopicRequests(broker, registrar, groups.offsets()).addTo(handlers);
+        new OffsetRequests(broker, groups).addTo(handlers);
+        new ClientRequests(groups).addTo(handlers);
+        new StatisticsRequests(broker).addTo(handlers);
+        handlers.answer(RequestCode.QUERY_MESSAGE, new KeySearch(broker)::serve);
     }
 
     /** {@return the log, the topics and the role} */

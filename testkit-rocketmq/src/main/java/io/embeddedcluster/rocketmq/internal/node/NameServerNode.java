@@ -28,7 +28,7 @@ public final class NameServerNode implements NodeProgram {
     public NameServerNode(Host host, NodeSetup setup) {
         this.host = host;
         this.routes = new RouteTable(host, setup.config());
-        this.handlers = new Handlers(host, setup.observer());
+        this.handlers = new Handlers(host, setup);
         this.controller = setup.layout().hasController() ? Optional.of(new Controller(host, setup)) : Optional.empty();
         new RouteRequests(routes).addTo(handlers);
     }

@@ -11,6 +11,7 @@ import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -75,9 +76,20 @@ public final class RouteTable {
     SortedMap<String, TopicConfig> queuesOf(String topic) {
         SortedMap<String, TopicConfig> queues = new TreeMap<>(topics.getOrDefault(topic, Collections.emptySortedMap()));
         if (createsGroups && topic.startsWith(SystemTopics.RETRY_PREFIX)) {
-            groups.keySet().forEach(group -> queues.putIfAbsent(group, TopicConfig.of(topic, 1)));
+            groups.keySet().stream()
+                    .filter(this::hearsFromEachConsumer)
+                    .forEach(group -> queues.putIfAbsent(group, TopicConfig.of(topic, 1)));
         }
         return queues;
+    }
+
+    /** A consumer sends heartbeats to all brokers in its routes, and these create its retry topic. So an early route must name no further broker. */
+    private boolean hearsFromEachConsumer(String group) {
+        List<Set<String>> homes = topics.entrySet().stream()
+                .filter(topic -> !SystemTopics.isOfBroker(topic.getKey()) && !SystemTopics.isOfGroup(topic.getKey()))
+                .map(topic -> topic.getValue().keySet())
+                .toList();
+        return homes.isEmpty() ? groups.size() == 1 : homes.stream().allMatch(home -> home.contains(group));
     }
 
     SortedMap<Long, String> addressesOf(String group) {

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,10 @@ public final class MessageStore {
     private final Offsets starts = new Offsets();
     private final Map<QueueName, Offsets> queues = new HashMap<>();
     private final List<Runnable> appendListeners = new ArrayList<>();
+
+    /** The queues that each deletion of a topic has removed, by its log offset. They return if the log is cut before this offset. */
+    private final NavigableMap<Long, Map<QueueName, Offsets>> deleted = new TreeMap<>();
+
     private long endOffset;
 
     /** Makes a store that has not read its disk yet. */
@@ -72,6 +78,12 @@ public final class MessageStore {
     }
 
     private void index(Message message, int sizeBytes) {
+        if (message.topic().equals(SystemTopics.DELETIONS)) {
+            Map<QueueName, Offsets> gone = new HashMap<>(queues);
+            gone.keySet().removeIf(queue -> !queue.topic().equals(message.property(MessageProperties.REAL_TOPIC)));
+            queues.keySet().removeAll(gone.keySet());
+            deleted.put(endOffset, gone);
+        }
         queues.computeIfAbsent(QueueName.of(message), name -> new Offsets()).add(endOffset);
         starts.add(endOffset);
         endOffset += sizeBytes;
@@ -141,6 +153,18 @@ public final class MessageStore {
         appendListeners.forEach(Runnable::run);
     }
 
+    /**
+     * Empties the queues of a topic, so that they begin at offset 0 again. As in RocketMQ, its messages stay in the log.
+     *
+     * @throws DiskException if the disk refuses the write
+     */
+    public void deleteQueues(String topic) {
+        Map<String, String> properties = Map.of(MessageProperties.REAL_TOPIC, topic);
+        append(
+                List.of(new Message(SystemTopics.DELETIONS, 0, 0, 0, 0, 0, 0, 0, properties, ByteBuffer.allocate(0))),
+                0);
+    }
+
     /** Runs the listener after each append. */
     public void onAppend(Runnable listener) {
         appendListeners.add(listener);
@@ -161,6 +185,8 @@ public final class MessageStore {
     }
 
     private void forgetFrom(long offset) {
+        deleted.tailMap(offset, true).descendingMap().values().forEach(queues::putAll);
+        deleted.tailMap(offset, true).clear();
         starts.removeFrom(offset);
         queues.values().forEach(queue -> queue.removeFrom(offset));
         endOffset = offset;
@@ -220,6 +246,13 @@ public final class MessageStore {
     /** {@return a message of a queue, at an offset below {@link #maxOffset}} */
     public StoredMessage message(QueueName queue, long queueOffset) {
         return at(offsets(queue).get((int) queueOffset));
+    }
+
+    /** {@return the time at which a message of a queue was stored, or -1 if the queue does not have this offset} */
+    public long storeMillis(QueueName queue, long queueOffset) {
+        return queueOffset >= 0 && queueOffset < maxOffset(queue)
+                ? message(queue, queueOffset).storeMillis()
+                : -1;
     }
 
     /** {@return the queue offset of the next message of the queue} */

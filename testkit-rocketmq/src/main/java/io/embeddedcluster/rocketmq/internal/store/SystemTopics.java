@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.internal.store;
 
+import io.embeddedcluster.rocketmq.internal.config.Layout;
 import java.util.Set;
 
 /** The topics that a broker keeps for its own work. */
@@ -26,14 +27,28 @@ public final class SystemTopics {
     /** Has the half messages that the broker has given up. */
     public static final String GIVEN_UP = "TRANS_CHECK_MAX_TIME_TOPIC";
 
+    /** Has the replies to the requests of producers. */
+    public static final String REPLIES = Layout.CLUSTER_NAME + "_REPLY_TOPIC";
+
+    /** Has the name of each deleted topic. The queues of this topic begin again after such a record. */
+    public static final String DELETIONS = "rmq_sys_deleted_topics";
+
     /** The name of a consumer group after this prefix is the topic of its retries. */
     public static final String RETRY_PREFIX = "%RETRY%";
 
     /** The name of a consumer group after this prefix is the topic of its dead letters. */
     public static final String DEAD_LETTER_PREFIX = "%DLQ%";
 
-    private static final Set<String> RESERVED =
-            Set.of(SCHEDULE, TIMER, DELAY_MARKS, HALF, HALF_MARKS, GIVEN_UP, "SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT");
+    private static final Set<String> RESERVED = Set.of(
+            SCHEDULE,
+            TIMER,
+            DELAY_MARKS,
+            HALF,
+            HALF_MARKS,
+            GIVEN_UP,
+            DELETIONS,
+            "SELF_TEST_TOPIC",
+            "OFFSET_MOVED_EVENT");
 
     private SystemTopics() {}
 
@@ -45,5 +60,15 @@ public final class SystemTopics {
     /** {@return whether only the broker may write to this topic} */
     public static boolean isReserved(String topic) {
         return RESERVED.contains(topic);
+    }
+
+    /** {@return whether this topic belongs to the broker, and not to an application or a consumer group} */
+    public static boolean isOfBroker(String topic) {
+        return isReserved(topic) || topic.equals(AUTO_CREATE) || topic.equals(REPLIES);
+    }
+
+    /** {@return whether this topic has the retries or the dead letters of a consumer group} */
+    public static boolean isOfGroup(String topic) {
+        return topic.startsWith(RETRY_PREFIX) || topic.startsWith(DEAD_LETTER_PREFIX);
     }
 }

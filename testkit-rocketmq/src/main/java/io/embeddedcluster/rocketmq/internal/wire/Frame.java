@@ -12,7 +12,14 @@ import java.util.Map;
  * @param remark explains a result, or is empty
  * @param fields must not be modified
  */
-public record Frame(int code, int opaque, int flags, String remark, Map<String, String> fields, ByteBuffer body) {
+public record Frame(
+        int code,
+        int opaque,
+        int flags,
+        String remark,
+        Map<String, String> fields,
+        ByteBuffer body,
+        Software software) {
 
     /** Observed: 5.5.0 has this remark in some responses that do have a code. */
     public static final String LEFT_OVER_REMARK = "not set any response code";
@@ -20,6 +27,11 @@ public record Frame(int code, int opaque, int flags, String remark, Map<String, 
     private static final int RESPONSE = 1;
     private static final int ONE_WAY = 2;
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+    /** Makes a frame that one of our nodes sends. */
+    public Frame(int code, int opaque, int flags, String remark, Map<String, String> fields, ByteBuffer body) {
+        this(code, opaque, flags, remark, fields, body, Software.OURS);
+    }
 
     /** {@return a response without fields} */
     public static Frame response(ResponseCode code) {

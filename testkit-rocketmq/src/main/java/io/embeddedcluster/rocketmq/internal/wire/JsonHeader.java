@@ -15,15 +15,14 @@ import java.util.Map;
 /** The header of a frame in JSON, which clients use by default. */
 final class JsonHeader {
 
-    /** The number by which RocketMQ 5.5.0 names its version. */
-    private static final int VERSION = 513;
-
     private JsonHeader() {}
 
     static Frame read(ByteBuffer header, ByteBuffer body) throws IOException {
         int code = 0;
         int opaque = 0;
         int flags = 0;
+        int version = 0;
+        String language = Software.OURS.language();
         String remark = "";
         Map<String, String> fields = new LinkedHashMap<>();
         JsonReader json = new JsonReader(new StringReader(Json.text(header)));
@@ -34,6 +33,8 @@ final class JsonHeader {
                 case "code" -> code = json.nextInt();
                 case "opaque" -> opaque = json.nextInt();
                 case "flag" -> flags = json.nextInt();
+                case "version" -> version = json.nextInt();
+                case "language" -> language = json.nextString();
                 case "remark" -> remark = json.nextString();
                 case "extFields" -> readFields(json, fields);
                 default -> json.skipValue();
@@ -43,7 +44,7 @@ final class JsonHeader {
         if (json.peek() != JsonToken.END_DOCUMENT) {
             throw new IOException("text follows the object");
         }
-        return new Frame(code, opaque, flags, remark, fields, body);
+        return new Frame(code, opaque, flags, remark, fields, body, new Software(language, version));
     }
 
     /** The clients of some languages write numbers and booleans without quotes. */
@@ -71,13 +72,16 @@ final class JsonHeader {
                 }
                 json.endObject();
             }
-            json.name("flag").value(frame.flags()).name("language").value("JAVA");
+            json.name("flag")
+                    .value(frame.flags())
+                    .name("language")
+                    .value(frame.software().language());
             json.name("opaque").value(frame.opaque());
             if (!frame.remark().isEmpty()) {
                 json.name("remark").value(frame.remark());
             }
             json.name("serializeTypeCurrentRPC").value("JSON");
-            json.name("version").value(VERSION).endObject();
+            json.name("version").value(frame.software().version()).endObject();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -27,6 +27,8 @@ public enum ResponseCode {
     SUBSCRIPTION_NOT_LATEST(25),
     SUBSCRIPTION_GROUP_NOT_EXIST(26),
     INVALID_PARAMETER(29),
+    CONSUMER_NOT_ONLINE(206),
+    CONSUME_MSG_TIMEOUT(207),
     ILLEGAL_OPERATION(604);
 
     private static final Map<Integer, ResponseCode> BY_NUMBER =

@@ -67,7 +67,8 @@ final class SimulatedGroup {
                 reason -> {
                     throw new AssertionError(reason);
                 },
-                hasBug);
+                hasBug,
+                (goAway, send, close) -> bytes -> close.run());
         nodes().forEach(world::add);
         nodes().forEach(this::boot);
     }

@@ -20,6 +20,7 @@ final class Cases {
         PullCases.addTo(cases);
         GroupCases.addTo(cases);
         HeldMessageCases.addTo(cases);
+        AdminCases.addTo(cases);
         return cases.byName;
     }
 

@@ -20,13 +20,17 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 final class FrameText {
 
     /** Places in the log, or in a queue that all cases share. */
-    private static final Set<String> PLACES = Set.of("commitLogOffset", "tranStateTableOffset");
+    private static final Set<String> PLACES =
+            Set.of("commitLogOffset", "tranStateTableOffset", "indexLastUpdatePhyoffset");
 
     private FrameText() {}
 
     static String of(RemotingCommand frame, String brokerAddress) {
         Map<String, String> fields = new TreeMap<>(Objects.requireNonNullElse(frame.getExtFields(), Map.of()));
         fields.replaceAll((name, value) -> PLACES.contains(name) ? "<place>" : value);
+        fields.computeIfPresent(
+                "properties",
+                (name, value) -> new TreeMap<>(MessageDecoder.string2messageProperties(value)).toString());
         fields.computeIfPresent(
                 "recallHandle",
                 (name, value) -> new String(Base64.getUrlDecoder().decode(value), StandardCharsets.UTF_8));
@@ -56,7 +60,11 @@ final class FrameText {
             return "";
         }
         if (body[0] == '{') {
-            return "\n  " + sorted(JsonParser.parseString(new String(body, StandardCharsets.UTF_8)));
+            // Tables of offsets have objects as their keys, and a rate depends on the moment.
+            String json = new String(body, StandardCharsets.UTF_8)
+                    .replaceAll("(\\{[^{}]*}):", "'$1':")
+                    .replaceAll("Tps\":[^,}]+", "Tps\":0");
+            return "\n  " + sorted(JsonParser.parseString(json));
         }
         StringBuilder text = new StringBuilder();
         for (ByteBuffer records = ByteBuffer.wrap(body); records.hasRemaining(); ) {
