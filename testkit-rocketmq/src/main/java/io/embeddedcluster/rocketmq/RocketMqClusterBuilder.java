@@ -118,8 +118,12 @@ public final class RocketMqClusterBuilder {
     /** The tests of the check plant bugs by their names. */
     RocketMqCluster start(Predicate<String> hasBug) {
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
+        RocketMqConfig settings = RocketMqConfig.of(config);
         ClusterPlan plan = new ClusterPlan(
-                new Layout(nameServerCount, groupCount, replicaCount), RocketMqConfig.of(config), topics, port);
+                new Layout(nameServerCount, groupCount, replicaCount, !settings.booleanValue("enableControllerMode")),
+                settings,
+                topics,
+                port);
         RocketMqEngine engine = new RocketMqEngine(plan, seed, hasBug);
         if (isRecorded) {
             engine.history().start();

@@ -25,7 +25,8 @@ public record KeySearch(Broker broker) {
         boolean isTag = !isId && request.field("indexType", "").equals("T");
         int most = isId ? MOST_WITH_ONE_ID : Math.min(request.intField("maxNum"), MOST_MESSAGES);
         List<StoredMessage> log = broker.store().messages().stream()
-                .filter(stored -> stored.logOffset() < broker.replication().readableOffset())
+                .filter(stored -> stored.logOffset() >= broker.store().startOffset()
+                        && stored.logOffset() < broker.replication().readableOffset())
                 .toList();
         List<StoredMessage> found = log.stream()
                 .filter(stored -> stored.message().topic().equals(topic) && has(stored.message(), key, isTag))

@@ -41,7 +41,10 @@ public record OffsetRequests(Broker broker, Groups groups) {
 
     private Range range(QueueName queue) {
         long end = broker.maxOffset(queue);
-        return new Range(0, end, end == 0 ? 0 : broker.store().storeMillis(queue, end - 1));
+        return new Range(
+                broker.store().minOffset(queue),
+                end,
+                end == 0 ? 0 : broker.store().storeMillis(queue, end - 1));
     }
 
     private Frame ofGroup(Frame request) {

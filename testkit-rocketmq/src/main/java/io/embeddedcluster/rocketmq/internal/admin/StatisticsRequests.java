@@ -50,7 +50,7 @@ public record StatisticsRequests(Broker broker) {
 
     private Frame status() {
         Predicate<Traffic.Counter> sends = Traffic.Counter::isOfSends;
-        StoredMessage first = broker.store().find(0);
+        StoredMessage first = broker.store().find(broker.store().startOffset());
         Map<String, Object> table = new TreeMap<>();
         ZEROS.forEach(name -> table.put(name, 0));
         table.put("brokerActive", broker.replication().isMaster());

@@ -110,12 +110,12 @@ public final class Broker {
 
     /** {@return the end of the queue for consumers} Messages that the replicas in sync still lack do not count. */
     public long maxOffset(QueueName queue) {
-        return store.countBelow(queue, replication.readableOffset());
+        return store.countBelow(queue, Math.max(store.startOffset(), replication.readableOffset()));
     }
 
     /** {@return the offset of the first message of a queue whose time passes the test, or the end of the queue} */
     public long firstOffset(QueueName queue, LongPredicate isLateEnough) {
-        long low = 0;
+        long low = store.minOffset(queue);
         long high = maxOffset(queue);
         while (low < high) {
             long middle = (low + high) / 2;

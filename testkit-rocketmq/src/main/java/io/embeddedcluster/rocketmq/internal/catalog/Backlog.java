@@ -45,8 +45,10 @@ record Backlog(String topic, long storedCount, Map<String, Long> lags) {
                 .forEach(group -> lags.put(
                         group,
                         queues.stream()
-                                .mapToLong(queue ->
-                                        Math.max(0, store.maxOffset(queue) - Math.max(0, offsets.find(group, queue))))
+                                .mapToLong(queue -> Math.max(
+                                        0,
+                                        store.maxOffset(queue)
+                                                - Math.max(store.minOffset(queue), offsets.find(group, queue))))
                                 .sum()));
         return new Backlog(
                 topic.name(), queues.stream().mapToLong(store::maxOffset).sum(), lags);

@@ -95,10 +95,11 @@ final class Skips {
         SortedSet<String> tags =
                 progress.map(known -> known.filtered.get(stored.queueOffset())).orElse(null);
         if (tags != null) {
+            boolean isSql = tags.stream().anyMatch(text -> text.startsWith(BrokerEvent.Pulled.SQL));
             boolean agree = tags.size() == 1;
             String reason = agree
-                    ? "the group subscribes only to the tags " + tags.first()
-                    : "its members subscribe to different tags " + tags
+                    ? "the group subscribes only to " + (isSql ? "" : "the tags ") + tags.first()
+                    : "its members subscribe to different " + (isSql ? "filters " : "tags ") + tags
                             + ", but a broker keeps one subscription for a group";
             return Optional.of(new Skip(group, stored, reason, agree && hasTaker));
         }

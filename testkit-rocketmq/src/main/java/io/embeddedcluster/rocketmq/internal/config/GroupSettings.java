@@ -14,6 +14,7 @@ final class GroupSettings {
         all.add("registerNameServerPeriod", ConfigType.INT, "1000", positive);
         all.add("brokerNotActiveTimeoutMillis", ConfigType.INT, "10000", positive);
         all.add("autoCreateSubscriptionGroup", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
+        all.add("enablePropertyFilter", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
         all.add("flushConsumerOffsetInterval", ConfigType.INT, "1000", positive);
         all.add("accessMessageInMemoryMaxRatio", ConfigType.INT, "40", ConfigRule.between(0, 100));
         // These two keep RocketMQ's defaults, because the timers of the user's clients depend on them.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The nodes of a cluster, and their names. */
-public record Layout(int nameServerCount, int groupCount, int replicasPerGroup) {
+public record Layout(int nameServerCount, int groupCount, int replicasPerGroup, boolean hasFixedRoles) {
 
     /** The name of the cluster in routes and in messages. */
     public static final String CLUSTER_NAME = "DefaultCluster";
@@ -39,7 +39,7 @@ public record Layout(int nameServerCount, int groupCount, int replicasPerGroup) 
 
     /** {@return whether the name servers elect the masters} */
     public boolean hasController() {
-        return replicasPerGroup > 1;
+        return replicasPerGroup > 1 && !hasFixedRoles;
     }
 
     private static List<NodeName> numbered(String kind, int count) {

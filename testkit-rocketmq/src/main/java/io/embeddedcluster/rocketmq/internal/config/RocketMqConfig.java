@@ -26,7 +26,9 @@ public final class RocketMqConfig implements ConfigReader {
      * @throws IllegalArgumentException if a name is unknown or a value is not allowed
      */
     public static RocketMqConfig of(Map<String, String> given) {
-        return new RocketMqConfig(ConfigValues.of("RocketMQ", DEFINITIONS, given));
+        RocketMqConfig config = new RocketMqConfig(ConfigValues.of("RocketMQ", DEFINITIONS, given));
+        FailoverSettings.check(config, given.keySet());
+        return config;
     }
 
     /** {@return all settings that exist, by their names} */
@@ -55,5 +57,10 @@ public final class RocketMqConfig implements ConfigReader {
     /** {@return the delay of each level of {@code messageDelayLevel}, from level 1 on} */
     public List<Duration> delayLevels() {
         return DelayLevels.parse(stringValue("messageDelayLevel"));
+    }
+
+    /** {@return the hours of the day in {@code deleteWhen}} */
+    public List<Integer> deletionHours() {
+        return Hours.parse(stringValue("deleteWhen"));
     }
 }

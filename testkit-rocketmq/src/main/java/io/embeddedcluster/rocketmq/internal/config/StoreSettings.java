@@ -21,6 +21,10 @@ final class StoreSettings {
         all.add("flushDiskType", ConfigType.STRING, "ASYNC_FLUSH", ConfigRule.oneOf("ASYNC_FLUSH", "SYNC_FLUSH"));
         all.add("flushIntervalCommitLog", ConfigType.INT, "500", positive);
         all.add("syncFlushTimeout", ConfigType.INT, "5000", positive);
+        all.add("mappedFileSizeCommitLog", ConfigType.INT, "1073741824", ConfigRule.atLeast(1024));
+        all.add("fileReservedTime", ConfigType.INT, "72", ConfigRule.atLeast(0)); // In hours.
+        all.add("deleteWhen", ConfigType.STRING, "04", new Hours());
+        all.add("cleanResourceInterval", ConfigType.INT, "1000", positive);
         all.add("messageDelayLevel", ConfigType.STRING, DELAY_LEVELS, new DelayLevels());
         all.add("flushDelayOffsetInterval", ConfigType.INT, "1000", positive);
         all.add("timerMaxDelaySec", ConfigType.INT, "259200", positive);

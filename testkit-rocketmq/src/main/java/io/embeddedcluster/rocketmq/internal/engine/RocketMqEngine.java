@@ -170,7 +170,9 @@ public final class RocketMqEngine extends LiveEngine {
                 .orElseThrow(() -> new EngineException(group + " has no master (expected: "
                         + (plan.layout().hasController()
                                 ? "a running broker of its sync set, which reaches most name servers)"
-                                : "its broker runs)")));
+                                : plan.layout().replicasPerGroup() > 1
+                                        ? "its first broker runs)"
+                                        : "its broker runs)")));
     }
 
     /** {@return the answer of the master of each group} It waits and throws as {@link #awaitMaster} does. */

@@ -32,8 +32,8 @@ public sealed interface BrokerEvent extends ClusterEvent {
      *
      * @param offset the first queue offset that the consumer asks for
      * @param taken the queue offsets of the messages that the consumer gets and wants
-     * @param filtered those of the messages that the broker or the consumer drops because of their tags
-     * @param expressions the tags to which the members of the group subscribe
+     * @param filtered those of the messages that the broker or the consumer drops because of a filter
+     * @param expressions the tags or SQL filters to which the members of the group subscribe
      */
     record Pulled(
             String consumerGroup,
@@ -43,7 +43,10 @@ public sealed interface BrokerEvent extends ClusterEvent {
             List<Long> filtered,
             SortedSet<String> expressions,
             boolean hasMemberWithoutTopic)
-            implements BrokerEvent {}
+            implements BrokerEvent {
+        /** The start of an expression that is an SQL filter. */
+        public static final String SQL = "the SQL filter ";
+    }
 
     /** A master has deleted a topic, with its messages before this log offset. */
     record TopicDeleted(String topic, long logOffset) implements BrokerEvent {}

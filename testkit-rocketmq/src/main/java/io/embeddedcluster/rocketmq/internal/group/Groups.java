@@ -48,7 +48,7 @@ public final class Groups {
         handlers.answer(RequestCode.UPDATE_CONSUMER_OFFSET, this::commit);
         handlers.answer(RequestCode.LOCK_BATCH_MQ, locks::lock);
         handlers.answer(RequestCode.UNLOCK_BATCH_MQ, locks::unlock);
-        handlers.answer(RequestCode.CHECK_CLIENT_CONFIG, Groups::checkFilter);
+        handlers.answer(RequestCode.CHECK_CLIENT_CONFIG, this::checkFilter);
         handlers.answer(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, this::configure);
         handlers.answer(RequestCode.DELETE_SUBSCRIPTIONGROUP, this::delete);
     }
@@ -142,6 +142,7 @@ public final class Groups {
         }
         if (offset < 0
                 && (broker.store().maxOffset(queue) == 0
+                        || broker.store().minOffset(queue) > 0
                         || broker.config().intValue("accessMessageInMemoryMaxRatio") == 0)) {
             throw new RequestException(
                     ResponseCode.QUERY_NOT_FOUND, "Not found, V3_0_6_SNAPSHOT maybe this group consumer boot first");
@@ -174,12 +175,14 @@ public final class Groups {
         return new QueueName(request.field("topic"), request.intField("queueId"));
     }
 
-    /** The answer is RocketMQ's for its default, {@code enablePropertyFilter=false}. */
-    private static Frame checkFilter(Frame request) {
-        String type = Json.read(request.body()).object("subscriptionData").string("expressionType", "TAG");
-        if (!type.equals("TAG")) {
+    private Frame checkFilter(Frame request) {
+        Json asked = Json.read(request.body()).object("subscriptionData");
+        Subscription subscription =
+                new Subscription("", asked.string("expressionType", "TAG"), asked.string("subString", ""), 0);
+        if (!subscription.isByTags() && subscription.sql(broker.config()).isEmpty()) {
             throw new RequestException(
-                    ResponseCode.SYSTEM_ERROR, "The broker does not support consumer to filter message by " + type);
+                    ResponseCode.SUBSCRIPTION_PARSE_FAILED,
+                    "the SQL filter is not valid: " + subscription.expression());
         }
         return Frame.success();
     }

@@ -1,10 +1,17 @@
 package io.embeddedcluster.rocketmq.internal.group;
 
+import io.embeddedcluster.rocketmq.internal.config.RocketMqConfig;
+import io.embeddedcluster.rocketmq.internal.filter.SqlParser;
 import io.embeddedcluster.rocketmq.internal.wire.Json;
+import io.embeddedcluster.rocketmq.internal.wire.RequestException;
+import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -41,5 +48,18 @@ public record Subscription(String topic, String type, String expression, long ve
                         .map(String::trim)
                         .filter(tag -> !tag.isEmpty())
                         .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns the test of an SQL filter for the properties of a message; empty if the expression is not valid.
+     *
+     * @throws RequestException if the broker has no filters of this type
+     */
+    public Optional<Predicate<Map<String, String>>> sql(RocketMqConfig config) {
+        if (!type.equals("SQL92") || !config.booleanValue("enablePropertyFilter")) {
+            throw new RequestException(
+                    ResponseCode.SYSTEM_ERROR, "The broker does not support consumer to filter message by " + type);
+        }
+        return SqlParser.parse(expression);
     }
 }

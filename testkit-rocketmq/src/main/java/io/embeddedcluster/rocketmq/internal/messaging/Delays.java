@@ -141,8 +141,11 @@ final class Delays {
         }
     }
 
-    /** {@return false if the broker must try again} As in RocketMQ, a message is dropped if its properties have become too long. */
+    /** {@return false if the broker must try again} As in RocketMQ, a message is dropped if it has expired, or if its properties have become too long. */
     private boolean release(StoredMessage stored) {
+        if (stored.logOffset() < broker.store().startOffset()) {
+            return true;
+        }
         Message message = stored.message().released();
         if (stored.message().topic().equals(SystemTopics.TIMER)) {
             message = message.with("TIMER_ENQUEUE_MS", Long.toString(stored.storeMillis()))

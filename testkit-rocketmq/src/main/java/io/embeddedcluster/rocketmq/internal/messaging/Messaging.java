@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 
-/** All that a broker does with messages. Only a master serves sends and pulls, releases delayed messages, and checks transactions. */
+/** All that a broker does with messages. Only a master serves sends, releases delayed messages, and checks transactions. */
 public final class Messaging {
 
     static final String SEE_FAQ = "\nSee https://rocketmq.apache.org/docs/bestPractice/06FAQ for further details.";

@@ -22,10 +22,9 @@ final class Positions {
     }
 
     void addTo(Handlers handlers) {
-        handlers.answer(RequestCode.GET_MIN_OFFSET, request -> {
-            queueOf(request); // Refuses a request without a queue.
-            return Frame.success().with("offset", 0);
-        });
+        handlers.answer(
+                RequestCode.GET_MIN_OFFSET,
+                request -> Frame.success().with("offset", broker.store().minOffset(queueOf(request))));
         handlers.answer(
                 RequestCode.GET_MAX_OFFSET,
                 request -> Frame.success().with("offset", broker.maxOffset(queueOf(request))));
@@ -44,18 +43,18 @@ final class Positions {
         long millis = request.longField("timestamp");
         boolean isUpper = request.field("boundaryType", "").equalsIgnoreCase("upper");
         return isUpper
-                ? Math.max(0, broker.firstOffset(queue, stored -> stored > millis) - 1)
+                ? Math.max(broker.store().minOffset(queue), broker.firstOffset(queue, stored -> stored > millis) - 1)
                 : broker.firstOffset(queue, stored -> stored >= millis);
     }
 
     private long firstMillis(QueueName queue) {
         return broker.maxOffset(queue) == 0
                 ? -1
-                : broker.store().message(queue, 0).storeMillis();
+                : broker.store().storeMillis(queue, broker.store().minOffset(queue));
     }
 
     private Frame view(long logOffset) {
-        if (broker.store().find(logOffset) == null) {
+        if (broker.store().findKept(logOffset) == null) {
             throw new RequestException(ResponseCode.SYSTEM_ERROR, "can not find message by the offset, " + logOffset);
         }
         return Frame.success().withBody(broker.store().read(logOffset, 0));

@@ -8,7 +8,6 @@ import io.embeddedcluster.rocketmq.internal.connection.Exchange;
 import io.embeddedcluster.rocketmq.internal.event.BrokerEvent;
 import io.embeddedcluster.rocketmq.internal.group.Groups;
 import io.embeddedcluster.rocketmq.internal.group.Subscription;
-import io.embeddedcluster.rocketmq.internal.store.MessageProperties;
 import io.embeddedcluster.rocketmq.internal.store.QueueName;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
@@ -33,7 +32,7 @@ record Pull(
         QueueName queue,
         long offset,
         int mostMessages,
-        TagFilter filter,
+        MessageFilter filter,
         Groups groups) {
 
     private static final int MOST_MESSAGES = 32;
@@ -43,28 +42,30 @@ record Pull(
     /** Answers with what the queue has now. */
     void answer(Broker broker) {
         long maxOffset = broker.maxOffset(queue);
+        long minOffset = broker.store().minOffset(queue);
         Long reset = groups.offsets().takeReset(group, queue);
         if (reset != null) {
-            answer(ResponseCode.PULL_OFFSET_MOVED, "OFFSET_RESET", reset, maxOffset, List.of());
-        } else if (offset >= 0 && offset < maxOffset) {
+            answer(broker, ResponseCode.PULL_OFFSET_MOVED, "OFFSET_RESET", reset, List.of());
+        } else if (offset >= minOffset && offset < maxOffset) {
             deliver(broker, maxOffset);
-        } else if (!broker.replication().isMaster()) {
+        } else if (!broker.replication().isMaster() && broker.setup().layout().hasController()) {
             // The broker has become a slave while the pull waited. A slave corrects no offset.
-            answer(ResponseCode.PULL_RETRY_IMMEDIATELY, "OFFSET_FOUND_NULL", offset, maxOffset, List.of());
+            answer(broker, ResponseCode.PULL_RETRY_IMMEDIATELY, "OFFSET_FOUND_NULL", offset, List.of());
         } else if (offset == maxOffset) {
             answer(
+                    broker,
                     ResponseCode.PULL_NOT_FOUND,
                     maxOffset == 0 ? "NO_MESSAGE_IN_QUEUE" : "OFFSET_OVERFLOW_ONE",
                     offset,
-                    maxOffset,
                     List.of());
         } else {
-            String status = offset < 0 ? "OFFSET_TOO_SMALL" : "OFFSET_OVERFLOW_BADLY";
+            long nearest = offset < minOffset ? minOffset : maxOffset;
+            String status = offset < minOffset ? "OFFSET_TOO_SMALL" : "OFFSET_OVERFLOW_BADLY";
             answer(
+                    broker,
                     ResponseCode.PULL_OFFSET_MOVED,
                     maxOffset == 0 ? "NO_MESSAGE_IN_QUEUE" : status,
-                    offset < 0 ? 0 : maxOffset,
-                    maxOffset,
+                    broker.replication().isMaster() ? nearest : offset,
                     List.of());
         }
     }
@@ -82,7 +83,7 @@ record Pull(
             if (!found.isEmpty() && sizeBytes + record.remaining() > MOST_BYTES) {
                 break;
             }
-            if (filter.passesBroker(tag(stored))) {
+            if (filter.passesBroker(stored.message())) {
                 found.add(stored);
                 records.add(record);
                 sizeBytes += record.remaining();
@@ -90,29 +91,25 @@ record Pull(
         }
         report(broker, next, found);
         if (found.isEmpty()) {
-            answer(ResponseCode.PULL_RETRY_IMMEDIATELY, "NO_MATCHED_MESSAGE", next, maxOffset, records);
+            answer(broker, ResponseCode.PULL_RETRY_IMMEDIATELY, "NO_MATCHED_MESSAGE", next, records);
         } else {
             broker.traffic().add(new Traffic.Counter(queue.topic(), group), found.size());
             exchange.whenAnswered(code ->
                     broker.tell(new BrokerEvent.Delivered(exchange.client().address(), group, found)));
-            answer(ResponseCode.SUCCESS, "FOUND", next, maxOffset, records);
+            answer(broker, ResponseCode.SUCCESS, "FOUND", next, records);
         }
-    }
-
-    private static String tag(StoredMessage stored) {
-        return stored.message().property(MessageProperties.TAG);
     }
 
     /** Reports which messages before an offset the consumer gets. The client filters the found messages again, by its own subscription. */
     void report(Broker broker, long endOffset, List<StoredMessage> found) {
-        Map<Client, TagFilter> filters = new LinkedHashMap<>();
+        Map<Client, MessageFilter> filters = new LinkedHashMap<>();
         Map<Client, List<Subscription>> subscriptions = groups.members().subscriptionsOfMembers(group);
         subscriptions.forEach((member, all) -> all.stream()
                 .filter(subscription -> subscription.topic().equals(queue.topic()))
-                .forEach(subscription -> filters.put(member, TagFilter.of(subscription))));
-        TagFilter own = filters.getOrDefault(exchange.client(), filter);
+                .forEach(subscription -> filters.put(member, MessageFilter.of(subscription))));
+        MessageFilter own = filters.getOrDefault(exchange.client(), filter);
         List<Long> taken = found.stream()
-                .filter(stored -> own.passesClient(tag(stored)))
+                .filter(stored -> own.passesClient(stored.message()))
                 .map(StoredMessage::queueOffset)
                 .toList();
         broker.tell(new BrokerEvent.Pulled(
@@ -125,18 +122,18 @@ record Pull(
                         .filter(each -> !taken.contains(each))
                         .toList(),
                 Stream.concat(Stream.of(filter), filters.values().stream())
-                        .map(TagFilter::toString)
+                        .map(MessageFilter::text)
                         .collect(Collectors.toCollection(TreeSet::new)),
                 !filters.isEmpty() && filters.size() < subscriptions.size()));
     }
 
-    private void answer(ResponseCode code, String status, long nextOffset, long maxOffset, List<ByteBuffer> records) {
+    private void answer(Broker broker, ResponseCode code, String status, long nextOffset, List<ByteBuffer> records) {
         groups.offsets().notePull(group, queue, nextOffset);
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("nextBeginOffset", Long.toString(nextOffset));
-        fields.put("maxOffset", Long.toString(maxOffset));
-        List.of("minOffset", "suggestWhichBrokerId", "topicSysFlag", "groupSysFlag")
-                .forEach(name -> fields.put(name, "0"));
+        fields.put("maxOffset", Long.toString(broker.maxOffset(queue)));
+        fields.put("minOffset", Long.toString(broker.store().minOffset(queue)));
+        List.of("suggestWhichBrokerId", "topicSysFlag", "groupSysFlag").forEach(name -> fields.put(name, "0"));
         exchange.answer(Messaging.response(code, status, fields, Buffers.joined(records.toArray(ByteBuffer[]::new))));
     }
 }

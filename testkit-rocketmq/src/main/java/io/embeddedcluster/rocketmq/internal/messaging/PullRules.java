@@ -59,22 +59,32 @@ record PullRules(Broker broker, Groups groups, Exchange exchange, String group) 
                 Frame.response(ResponseCode.NO_PERMISSION).withRemark(remark).with("forbiddenType", type));
     }
 
-    TagFilter tagFilter(String topic) {
+    MessageFilter filter(String topic) {
         Frame request = exchange.request();
         Subscription subscription = hasOwnSubscription()
                 ? new Subscription(topic, request.field("expressionType", ""), request.field("subscription", ""), 0)
                 : ofGroup(topic);
-        if (!subscription.type().isEmpty() && !subscription.type().equals("TAG")) {
-            throw new RequestException(
-                    ResponseCode.SYSTEM_ERROR,
-                    "The broker does not support consumer to filter message by " + subscription.type());
+        if (!subscription.isByTags()) {
+            return MessageFilter.of(subscription)
+                    .with(
+                            subscription
+                                    .sql(broker.config())
+                                    .orElseThrow(
+                                            () -> hasOwnSubscription()
+                                                    ? malformed()
+                                                    : new RequestException(
+                                                            ResponseCode.FILTER_DATA_NOT_EXIST,
+                                                            "The broker's consumer filter data is not exist!Your expression may be wrong!")));
         }
         if (!subscription.expression().isEmpty()
                 && subscription.expression().replace("||", "").isEmpty()) {
-            throw new RequestException(
-                    ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");
+            throw malformed();
         }
-        return TagFilter.of(subscription);
+        return MessageFilter.of(subscription);
+    }
+
+    private static RequestException malformed() {
+        return new RequestException(ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");
     }
 
     private boolean hasOwnSubscription() {

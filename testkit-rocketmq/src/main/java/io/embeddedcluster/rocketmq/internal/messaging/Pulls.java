@@ -39,7 +39,9 @@ final class Pulls {
         String group = request.field("consumerGroup");
         int flags = request.intField("sysFlag");
         long waitMillis = Math.min(request.longField("suspendTimeoutMillis"), LONGEST_WAIT_MILLIS);
-        Messaging.requireMaster(broker);
+        if (!broker.config().booleanValue("slaveReadEnable")) {
+            Messaging.requireMaster(broker);
+        }
 
         PullRules rules = new PullRules(broker, groups, exchange, group);
         rules.checkGroup();
@@ -51,7 +53,7 @@ final class Pulls {
                 queue,
                 request.longField("queueOffset"),
                 request.intField("maxMsgNums"),
-                rules.tagFilter(queue.topic()),
+                rules.filter(queue.topic()),
                 groups);
         if (pull.offset() <= broker.maxOffset(queue)) {
             pull.report(broker, pull.offset(), List.of());

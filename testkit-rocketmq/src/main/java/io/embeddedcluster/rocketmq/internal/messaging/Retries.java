@@ -44,7 +44,7 @@ final class Retries {
             throw new RequestException(
                     ResponseCode.NO_PERMISSION, "the topic[" + retryTopic.name() + "] sending message is forbidden");
         }
-        StoredMessage original = broker.store().find(logOffset);
+        StoredMessage original = broker.store().findKept(logOffset);
         if (original == null) {
             throw new RequestException(ResponseCode.SYSTEM_ERROR, "look message by offset failed, " + logOffset);
         }

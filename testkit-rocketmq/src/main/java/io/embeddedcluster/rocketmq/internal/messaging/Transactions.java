@@ -12,6 +12,7 @@ import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -101,7 +102,7 @@ final class Transactions {
     }
 
     private StoredMessage halfOf(Frame request) {
-        StoredMessage half = broker.store().find(request.longField("commitLogOffset"));
+        StoredMessage half = broker.store().findKept(request.longField("commitLogOffset"));
         if (half == null || !half.message().topic().equals(SystemTopics.HALF)) {
             throw new RequestException(ResponseCode.SYSTEM_ERROR, "Find prepared transaction message failed");
         }
@@ -132,6 +133,13 @@ final class Transactions {
     }
 
     private void checkIfOld(StoredMessage half) {
+        long keptMillis =
+                Duration.ofHours(broker.config().intValue("fileReservedTime")).toMillis();
+        if (half.logOffset() < broker.store().startOffset()
+                || broker.host().clock().wallMillis() - half.storeMillis() > keptMillis) {
+            close(half);
+            return;
+        }
         long ageMillis = ageMillis(half.message());
         // A message from the future is checked at once, as in RocketMQ.
         if (ageMillis < 0 || ageMillis > immunityMillis(half.message())) {

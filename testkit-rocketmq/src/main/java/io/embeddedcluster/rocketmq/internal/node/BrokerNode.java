@@ -8,12 +8,14 @@ import io.embeddedcluster.rocketmq.internal.admin.OffsetRequests;
 import io.embeddedcluster.rocketmq.internal.admin.StatisticsRequests;
 import io.embeddedcluster.rocketmq.internal.admin.TopicRequests;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
+import io.embeddedcluster.rocketmq.internal.broker.Retention;
 import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
 import io.embeddedcluster.rocketmq.internal.connection.Handlers;
 import io.embeddedcluster.rocketmq.internal.group.Groups;
 import io.embeddedcluster.rocketmq.internal.messaging.Messaging;
 import io.embeddedcluster.rocketmq.internal.replication.Replica;
 import io.embeddedcluster.rocketmq.internal.route.Registrar;
+import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestCode;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -71,8 +73,14 @@ public final class BrokerNode implements NodeProgram {
     @Override
     public void start() {
         broker.recover();
+        Retention retention = new Retention(broker);
+        retention.start();
+        handlers.answer(RequestCode.DELETE_EXPIRED_COMMITLOG, request -> {
+            retention.deleteExpired();
+            return Frame.success();
+        });
         groups.start();
-        Replica inGroup = broker.setup().layout().hasController() ? new Replica(broker) : null;
+        Replica inGroup = broker.setup().layout().replicasPerGroup() > 1 ? new Replica(broker) : null;
         replica = inGroup;
         if (inGroup != null) {
             broker.replicateWith(inGroup);

@@ -32,7 +32,7 @@ final class Master {
     private final Runnable askController;
     private final boolean waitsForAll;
     private final int leastCopyCount;
-    private final SyncSet syncSet = new SyncSet();
+    private final SyncSet syncSet;
     private final SortedMap<NodeName, Feed> feeds = new TreeMap<>();
     private final Deque<Write> waiting = new ArrayDeque<>();
     private boolean isFeedDue;
@@ -40,15 +40,25 @@ final class Master {
     private boolean isOver;
 
     Master(Broker broker, ReplicaLog log, GroupState state, Runnable askController) {
+        this(broker, log, state.epoch(), new SyncSet(), askController);
+        syncSet.confirm(state);
+    }
+
+    /** Makes a master without a controller. */
+    Master(Broker broker, ReplicaLog log) {
+        this(broker, log, 0, SyncSet.ofOnly(broker.host().name()), () -> {});
+    }
+
+    private Master(Broker broker, ReplicaLog log, int epoch, SyncSet syncSet, Runnable askController) {
         this.broker = broker;
         this.host = broker.host();
         this.log = log;
-        this.epoch = state.epoch();
+        this.epoch = epoch;
+        this.syncSet = syncSet;
         this.startOffset = log.endOffset();
         this.askController = askController;
         this.waitsForAll = broker.config().booleanValue("allAckInSyncStateSet");
         this.leastCopyCount = broker.config().intValue("inSyncReplicas");
-        syncSet.confirm(state);
     }
 
     int epoch() {
@@ -109,7 +119,8 @@ final class Master {
     }
 
     void onAck(Feed feed) {
-        boolean joins = !syncSet.required().contains(feed.slave())
+        boolean joins = broker.setup().layout().hasController()
+                && !syncSet.required().contains(feed.slave())
                 && (feed.ackedOffset() >= Math.max(startOffset, log.confirmOffset())
                         || FailoverBug.JOINS_SYNC_SET_EARLY.isPlanted(broker.setup()));
         if (joins && syncSet.add(feed.slave())) {
@@ -173,7 +184,7 @@ final class Master {
         return brokers.stream().allMatch(name -> endOffsetOf(name) >= endOffset);
     }
 
-    private int copyCount(long endOffset) {
+    int copyCount(long endOffset) {
         return 1
                 + (int) feeds.values().stream()
                         .filter(feed -> feed.ackedOffset() >= endOffset)

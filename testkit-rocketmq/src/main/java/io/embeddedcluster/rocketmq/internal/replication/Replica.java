@@ -19,17 +19,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker in a group with a controller. It sends heartbeats to all controllers, and takes the role that their leader gives it. It has no
- * role after a start, and keeps its role while the group has no master or no controller answers.
+ * A broker in a group with slaves. With a controller, it sends heartbeats to all controllers, and takes the role that their leader gives it. It has no
+ * role after a start, and keeps its role while the group has no master or no controller answers. Without a controller, the first
+ * broker of the group is always the master.
  *
  * <p>Threading: the event loop of the node. Determinism: depends only on the host.
  */
 public final class Replica implements Replication {
 
+    /** A fixed master skips up to so many epochs, so that it does not repeat an epoch that its disk has lost. */
+    private static final int EPOCH_SPREAD = 99_991;
+
     private final Broker broker;
     private final Host host;
     private final ReplicaLog log;
     private final long run;
+    private final boolean hasFixedRole;
     private final SortedMap<NodeName, PeerLink> controllers = new TreeMap<>();
     private int epoch;
     private @Nullable Master master;
@@ -40,17 +45,43 @@ public final class Replica implements Replication {
         this.broker = broker;
         this.host = broker.host();
         this.log = new ReplicaLog(broker);
+        this.hasFixedRole = broker.setup().layout().hasFixedRoles();
         this.run = host.clock().nanos();
     }
 
-    /** Asks the controllers for a role. */
+    /** Takes its fixed role, or asks the controllers for a role. */
     public void start() {
         broker.store().onAppend(() -> {
             if (master != null) {
                 master.onAppend();
             }
         });
-        tick();
+        if (hasFixedRole) {
+            takeFixedRole();
+        } else {
+            tick();
+        }
+    }
+
+    private void takeFixedRole() {
+        NodeName first = broker.setup().layout().brokersOf(broker.group()).get(0);
+        if (first.equals(host.name())) {
+            // Each run is an epoch of the log. So a slave notices which records its master has lost.
+            int ofRun = knownEpoch() + 1 + Math.floorMod(run, EPOCH_SPREAD);
+            log.save(log.epochs().with(ofRun, log.endOffset()));
+            host.journal().record("became-master", "group=" + broker.group() + " endOffset=" + log.endOffset());
+            master = new Master(broker, log);
+            master.start();
+        } else {
+            host.journal().record("became-slave", "group=" + broker.group() + " master=" + first);
+            slave = new Slave(broker, log, first, epoch);
+            watchMaster(slave);
+        }
+    }
+
+    private void watchMaster(Slave role) {
+        role.checkMaster();
+        host.timers().scheduleLoosely(broker.config().duration("haSendHeartbeatInterval"), () -> watchMaster(role));
     }
 
     private void tick() {
@@ -157,8 +188,11 @@ public final class Replica implements Replication {
         return master == null ? List.of() : List.copyOf(master.syncSet().required());
     }
 
-    /** {@return whether this broker is a slave that copies the log, or a master whose full sync set the controller has confirmed} */
+    /** {@return whether this broker is a slave that copies the log, or a master with all its slaves, in a sync set that a controller has confirmed} */
     public boolean isSettled() {
+        if (hasFixedRole && master != null) {
+            return master.copyCount(0) == broker.setup().layout().replicasPerGroup();
+        }
         return master == null
                 ? slave != null && slave.isCopying()
                 : master.syncSet().request().isEmpty()
@@ -186,14 +220,14 @@ public final class Replica implements Replication {
 
     @Override
     public long readableOffset() {
-        return log.confirmOffset();
+        return hasFixedRole ? log.endOffset() : log.confirmOffset();
     }
 
-    /** {@return 0 for a master, the number of the replica for a slave, and -1 for a broker without a role} */
+    /** {@return 0 for a master, a positive number for a slave, and -1 for a broker without a role} */
     @Override
     public long brokerId() {
         if (slave != null) {
-            return broker.setup().layout().brokersOf(broker.group()).indexOf(host.name()) + 1L;
+            return broker.setup().layout().brokersOf(broker.group()).indexOf(host.name()) + (hasFixedRole ? 0L : 1L);
         }
         return master == null ? -1 : 0;
     }

@@ -21,6 +21,13 @@ final class SyncSet {
     private long version = -1;
     private boolean isChanging;
 
+    /** {@return the set of a master without a controller, whose consumers wait for no slave} */
+    static SyncSet ofOnly(NodeName master) {
+        SyncSet set = new SyncSet();
+        set.required.add(master);
+        return set;
+    }
+
     /** Takes over the word of the controller, unless it is old. */
     void confirm(GroupState state) {
         if (state.version() > version) {

@@ -31,6 +31,8 @@ public final class RouteRequests {
                 RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
                 request -> Frame.success().withJson(Map.of("topicList", table.topics())));
         handlers.answer(RequestCode.DELETE_TOPIC_IN_NAMESRV, this::delete);
+        // A tool deletes the order config of each topic that it deletes. Our name servers store no configs.
+        handlers.answer(RequestCode.DELETE_KV_CONFIG, request -> Frame.success());
     }
 
     private Frame route(String topic) {

@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one broker, which has the messages of all topics, and the queues that point into it. The queues are only in memory: each
- * start builds them from the log. The store deletes no old messages, so each queue begins at offset 0.
+ * start builds them from the log. Expired messages stay on the disk for the check and for slaves, but clients cannot read them.
  *
  * <p>A write that the disk refuses changes nothing. If the disk cannot be read, the node ends.
  */
@@ -26,6 +27,9 @@ public final class MessageStore {
 
     /** The name of the log on the disk. */
     public static final String FILE = "commitlog";
+
+    /** RocketMQ ends each file of its log with a mark of this size. */
+    private static final int END_MARK_BYTES = 8;
 
     private static final Offsets EMPTY = new Offsets();
 
@@ -40,6 +44,9 @@ public final class MessageStore {
     /** The queues that each deletion of a topic has removed, by its log offset. They return if the log is cut before this offset. */
     private final NavigableMap<Long, Map<QueueName, Offsets>> deleted = new TreeMap<>();
 
+    private final int fileBytes;
+    private LongConsumer startListener = offset -> {};
+    private long startOffset;
     private long endOffset;
 
     /** Makes a store that has not read its disk yet. */
@@ -47,6 +54,7 @@ public final class MessageStore {
         this.host = host;
         this.setup = setup;
         this.file = host.disk().open(FILE);
+        this.fileBytes = setup.config().intValue("mappedFileSizeCommitLog") - END_MARK_BYTES;
         this.flusher = new Flusher(host, file, setup.config().duration("flushIntervalCommitLog"));
     }
 
@@ -94,7 +102,7 @@ public final class MessageStore {
      *
      * @param storeHost the address of this broker
      * @throws DiskException if the disk refuses the write
-     * @throws IllegalArgumentException if the properties of a message are too long
+     * @throws IllegalArgumentException if the properties of a message are too long, or the messages do not fit into one file
      */
     public List<StoredMessage> append(List<Message> messages, long storeHost) {
         List<StoredMessage> stored = new ArrayList<>(messages.size());
@@ -106,6 +114,9 @@ public final class MessageStore {
                     messages.get(i), queueOffset + i, logOffset, host.clock().wallMillis(), storeHost));
             records[i] = stored.get(i).encode();
             logOffset += records[i].remaining();
+        }
+        if (logOffset - endOffset > fileBytes) {
+            throw new IllegalArgumentException("records of " + (logOffset - endOffset) + " bytes");
         }
         file.append(records);
         for (int i = 0; i < records.length; i++) {
@@ -190,6 +201,9 @@ public final class MessageStore {
         starts.removeFrom(offset);
         queues.values().forEach(queue -> queue.removeFrom(offset));
         endOffset = offset;
+        if (startOffset > offset) {
+            startAt(offset);
+        }
     }
 
     private void cutFile(String reason) {
@@ -199,6 +213,43 @@ public final class MessageStore {
         } catch (DiskException failure) {
             throw crash(String.valueOf(failure.getMessage()));
         }
+    }
+
+    /** Lets each full file expire whose last message was stored at this time or earlier. */
+    public void expireUntil(long millis) {
+        long offset = startOffset;
+        while (endOffset - offset > fileBytes) {
+            int firstOfNextFile = starts.countBelow(offset + fileBytes + 1) - 1;
+            if (at(starts.get(firstOfNextFile - 1)).storeMillis() > millis) {
+                break;
+            }
+            offset = starts.get(firstOfNextFile);
+        }
+        if (offset > startOffset) {
+            startAt(offset);
+        }
+    }
+
+    /** Takes all messages before this log offset for expired. */
+    public void startAt(long offset) {
+        int index = starts.countBelow(offset);
+        startOffset = index < starts.count() ? starts.get(index) : endOffset;
+        startListener.accept(startOffset);
+    }
+
+    /** Gives the listener each new {@link #startOffset}. */
+    public void onStartMoved(LongConsumer listener) {
+        startListener = listener;
+    }
+
+    /** {@return the log offset of the first message that has not expired} */
+    public long startOffset() {
+        return startOffset;
+    }
+
+    /** {@return the queue offset of the first message that has not expired, or the end of the queue} */
+    public long minOffset(QueueName queue) {
+        return countBelow(queue, startOffset);
     }
 
     /** {@return the size of the log in bytes, which is the log offset of the next message} */
@@ -225,7 +276,12 @@ public final class MessageStore {
         return index < starts.count() && starts.get(index) == logOffset ? at(logOffset) : null;
     }
 
-    /** {@return all messages of the log} */
+    /** {@return as {@link #find}, but null for a message that has expired} */
+    public @Nullable StoredMessage findKept(long logOffset) {
+        return logOffset < startOffset ? null : find(logOffset);
+    }
+
+    /** {@return all messages of the log, also those that have expired or whose topic is deleted} */
     public List<StoredMessage> messages() {
         return IntStream.range(0, starts.count())
                 .mapToObj(index -> at(starts.get(index)))
@@ -238,6 +294,7 @@ public final class MessageStore {
                 .filter(queue -> queue.getKey().topic().equals(topic))
                 .map(Map.Entry::getValue)
                 .flatMapToLong(queue -> IntStream.range(0, queue.count()).mapToLong(queue::get))
+                .filter(logOffset -> logOffset >= startOffset)
                 .sorted()
                 .mapToObj(this::at)
                 .toList();
@@ -250,7 +307,7 @@ public final class MessageStore {
 
     /** {@return the time at which a message of a queue was stored, or -1 if the queue does not have this offset} */
     public long storeMillis(QueueName queue, long queueOffset) {
-        return queueOffset >= 0 && queueOffset < maxOffset(queue)
+        return queueOffset >= minOffset(queue) && queueOffset < maxOffset(queue)
                 ? message(queue, queueOffset).storeMillis()
                 : -1;
     }

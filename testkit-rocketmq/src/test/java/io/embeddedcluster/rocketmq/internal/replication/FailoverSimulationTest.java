@@ -35,8 +35,8 @@ class FailoverSimulationTest {
     private static final int FAULT_COUNT = 6;
 
     private static SimulatedGroup group(long seed, Map<String, String> config, Predicate<String> hasBug) {
-        SimulatedGroup group =
-                new SimulatedGroup(seed, new Layout(seed % 2 == 0 ? 1 : 3, 1, seed % 4 < 2 ? 2 : 3), config, hasBug);
+        SimulatedGroup group = new SimulatedGroup(
+                seed, new Layout(seed % 2 == 0 ? 1 : 3, 1, seed % 4 < 2 ? 2 : 3, false), config, hasBug);
         group.world.network(new NetworkConditions(
                 0.02, 0.02, Duration.ofNanos(100_000), Duration.ofMillis(10), 0.02, Duration.ofMillis(100)));
         group.world.disk(new DiskConditions(Duration.ofNanos(100_000), Duration.ofMillis(10)));

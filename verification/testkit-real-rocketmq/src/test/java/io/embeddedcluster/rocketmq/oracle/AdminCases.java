@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.oracle;
 
+import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_SUBSCRIPTIONGROUP;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_TOPIC_IN_BROKER;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONSUMER_CONNECTION_LIST;
@@ -82,6 +83,10 @@ final class AdminCases {
         cases.add(
                 "deletion of a system topic",
                 talk -> talk.broker(DELETE_TOPIC_IN_BROKER, "topic=TBW102").ask());
+        cases.add(
+                "deletion of the order config",
+                talk -> talk.nameServer(DELETE_KV_CONFIG, "namespace=ORDER_TOPIC_CONFIG key=$T")
+                        .ask());
         for (int code : List.of(
                 GET_TOPIC_STATS_INFO,
                 GET_CONSUME_STATS,

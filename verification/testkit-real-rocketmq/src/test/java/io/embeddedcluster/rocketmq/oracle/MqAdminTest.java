@@ -58,16 +58,20 @@ class MqAdminTest {
 
     private static String run(RocketMqCluster rocket, String line) {
         PrintStream console = System.out;
+        PrintStream errors = System.err;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         System.setOut(new PrintStream(output, true, UTF_8));
+        System.setErr(System.out);
         try {
             MQAdminStartup.main0(
                     (line + " -n " + rocket.nameServerAddress()).split(" "),
                     new AclClientRPCHook(new SessionCredentials("ann", "any")));
         } finally {
             System.setOut(console);
+            System.setErr(errors);
             System.clearProperty("rocketmq.namesrv.addr");
         }
+        assertThat(output.toString(UTF_8)).doesNotContain("not supported");
         return output.toString(UTF_8).replaceAll(" +", " ");
     }
 }

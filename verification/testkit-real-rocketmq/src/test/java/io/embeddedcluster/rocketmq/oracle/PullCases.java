@@ -112,6 +112,15 @@ final class PullCases {
             talk.join("ann", "BROADCASTING", "*", 1);
             talk.pull("sysFlag=0").ask();
         });
+        cases.add("pull that selects by SQL", talk -> {
+            talk.fill("a=1", "a=2", "a=2.5", "b=2");
+            talk.pull("expressionType=SQL92 subscription=a>1").ask();
+        });
+        cases.add(
+                "check of a malformed SQL filter",
+                talk -> talk.broker(CHECK_CLIENT_CONFIG, "")
+                        .body("{'subscriptionData':{'subString':'a>','expressionType':'SQL92'}}")
+                        .askForCode());
         for (String type : List.of("TAG", "SQL92")) {
             cases.add(
                     "check of a filter of the type " + type,

@@ -28,13 +28,21 @@ class RealServersTest {
     private static final int CASES_AT_A_TIME = 8;
 
     private static final Map<String, String> SETTINGS = Map.of(
-            "maxMessageSize", "200000",
-            "messageDelayLevel", "1s 1h 1s 1s 1s",
-            "transactionCheckInterval", "500",
-            "transactionCheckMax", "3",
-            "transactionOpBatchInterval", "100",
+            "enablePropertyFilter",
+            "true",
+            "maxMessageSize",
+            "200000",
+            "messageDelayLevel",
+            "1s 1h 1s 1s 1s",
+            "transactionCheckInterval",
+            "500",
+            "transactionCheckMax",
+            "3",
+            "transactionOpBatchInterval",
+            "100",
             // So a broker checks only the half messages that a case has dated back.
-            "transactionTimeOut", "3600000");
+            "transactionTimeOut",
+            "3600000");
 
     @TestFactory
     List<DynamicTest> ourNodesAnswerAsTheRealServers(@TempDir Path directory) throws Exception {

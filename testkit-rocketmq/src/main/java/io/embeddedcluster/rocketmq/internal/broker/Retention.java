@@ -1,0 +1,45 @@
+package io.embeddedcluster.rocketmq.internal.broker;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+
+/**
+ * Deletes old messages, whether consumers have read them or not. As in RocketMQ, each broker decides by its own wall clock, deletes only whole files
+ * of the log, and keeps the last file.
+ */
+public final class Retention {
+    private final Broker broker;
+    private final MetadataFile file;
+
+    /** Makes a task that has not started. */
+    public Retention(Broker broker) {
+        this.broker = broker;
+        this.file = broker.file("logStart");
+    }
+
+    /** Begins to look at the clock. The broker must have read its log. */
+    public void start() {
+        broker.store()
+                .onStartMoved(
+                        offset -> file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, offset)));
+        file.read().ifPresent(saved -> broker.store().startAt(saved.getLong()));
+        lookLater();
+    }
+
+    private void lookLater() {
+        broker.host().timers().scheduleLoosely(broker.config().duration("cleanResourceInterval"), () -> {
+            int hourInUtc =
+                    Duration.ofMillis(broker.host().clock().wallMillis()).toHoursPart();
+            if (broker.config().deletionHours().contains(hourInUtc)) {
+                deleteExpired();
+            }
+            lookLater();
+        });
+    }
+
+    /** Deletes the files whose last message is older than {@code fileReservedTime}. */
+    public void deleteExpired() {
+        Duration kept = Duration.ofHours(broker.config().intValue("fileReservedTime"));
+        broker.store().expireUntil(broker.host().clock().wallMillis() - kept.toMillis());
+    }
+}
