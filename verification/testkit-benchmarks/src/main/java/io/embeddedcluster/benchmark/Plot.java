@@ -58,6 +58,7 @@ final class Plot {
             case AMQP -> "RabbitMQ: " + line.title();
             case JMS -> "JMS: " + line.title();
             case ROCKETMQ -> "RocketMQ: " + line.title();
+            case SQL -> "SQL: " + line.title();
         };
     }
 
