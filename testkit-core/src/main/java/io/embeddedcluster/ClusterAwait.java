@@ -1,6 +1,7 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.DeadlineException;
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -8,7 +9,6 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.Durations;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.world.Await;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.sql.SqlLink;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -21,6 +26,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.test.context.EmbeddedKafka;
@@ -31,6 +37,8 @@ import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.jdbc.Sql;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.testcontainers.containers.PostgreSQLContainer;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
 
 /** The switch explores a service with Kafka and a database that outlasts its runs. The tests know nothing of the testkit. */
 @Timeout(600)
@@ -61,6 +69,30 @@ class ExploredDatabaseTest {
         assertThat(build.summary())
                 .containsPattern("passed: .*lose-answer")
                 .doesNotContain("The cases run", ", INSERT into shipments was handled", "UPDATE shipments");
+    }
+
+    @Test
+    void containerOfAClassIsRestoredForAnExplicitLink() {
+        Build build = Build.of(DeclaredTestCase.class, Map.of());
+
+        assertThat(build.failures).isEmpty();
+        assertThat(build.summary()).contains("passed: lose-answer").doesNotContain("The cases run", "does not restore");
+    }
+
+    @Testcontainers
+    @EmbeddedCluster(brokers = 1)
+    static class DeclaredTestCase {
+        @Container
+        static final PostgreSQLContainer<?> POSTGRES =
+                new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
+
+        @ExploreTest(except = {"outage", "late", "then", "read-only"})
+        void test(World world) {
+            SqlLink db = io.embeddedcluster.sql.Sql.link(world, "db", POSTGRES.getJdbcUrl(), "test", "test");
+            assertThat(db.rows("select item from shipments").values()).containsExactly("sample");
+            JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(db.jdbcUrl(), "test", "test"));
+            await().ignoreExceptions().until(() -> sql.update("update shipments set item = 'coat'") == 1);
+        }
     }
 
     @AfterAll

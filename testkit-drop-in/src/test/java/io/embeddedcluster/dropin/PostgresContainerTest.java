@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.sql.SqlLink;
+import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -82,6 +83,37 @@ class PostgresContainerTest {
         }
         assertThat(output.toString(StandardCharsets.UTF_8))
                 .containsPattern("postgres:9.6 is served as a real PostgreSQL \\d+, and not 9");
+    }
+
+    @Test
+    void pausedContainerDoesNotAnswer() {
+        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:16")) {
+            container.start();
+            container
+                    .getDockerClient()
+                    .pauseContainerCmd(container.getContainerId())
+                    .exec();
+            assertThatThrownBy(() -> connect(container.getJdbcUrl() + "&loginTimeout=1", "test")
+                            .execute("select 1"))
+                    .hasStackTraceContaining("timed out");
+            container
+                    .getDockerClient()
+                    .unpauseContainerCmd(container.getContainerId())
+                    .exec();
+            connect(container.getJdbcUrl(), "test").execute("select 1");
+        }
+    }
+
+    @Test
+    void settingLeavesTheLinkOut() {
+        System.setProperty("embeddedcluster.sql.links", "false");
+        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:16")) {
+            container.start();
+            connect(container.getJdbcUrl(), "test").execute("select 1");
+            assertThat(ContainerDatabase.all()).isEmpty();
+        } finally {
+            System.clearProperty("embeddedcluster.sql.links");
+        }
     }
 
     @ParameterizedTest

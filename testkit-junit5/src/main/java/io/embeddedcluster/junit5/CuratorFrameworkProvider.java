@@ -1,6 +1,6 @@
 package io.embeddedcluster.junit5;
 
-import io.embeddedcluster.internal.host.DurationText;
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.junit.InjectedResource;
 import java.time.Duration;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.application;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
@@ -8,7 +9,6 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.DiskSpace;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.NodeName;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.host.DurationText;
+import io.embeddedcluster.internal.engine.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

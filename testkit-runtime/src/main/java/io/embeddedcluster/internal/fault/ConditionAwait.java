@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.internal.engine.DeadlineException;
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Polling;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.world.Await;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;

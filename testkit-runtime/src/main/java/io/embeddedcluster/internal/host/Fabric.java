@@ -151,7 +151,7 @@ public final class Fabric {
         }
         if (!UninterruptibleWait.on(done, CHANGE_TIMEOUT)) {
             throw new IllegalStateException("the event loops did not change " + links.size() + " links within "
-                    + DurationText.of(CHANGE_TIMEOUT));
+                    + CHANGE_TIMEOUT.toSeconds() + " s");
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.engine.admin;
 
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.kafka.acl.Acl;
 import io.embeddedcluster.internal.kafka.acl.AclText;
 import io.embeddedcluster.internal.kafka.acl.Operation;

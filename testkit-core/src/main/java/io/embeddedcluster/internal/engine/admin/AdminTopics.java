@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.admin;
 
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
@@ -8,7 +9,6 @@ import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.engine.kafka.Topics;
-import io.embeddedcluster.internal.host.DurationText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine.admin;
 
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.host.DurationText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.existing;
 
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
@@ -7,7 +8,6 @@ import io.embeddedcluster.internal.engine.admin.Replicas;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility;
-import io.embeddedcluster.internal.host.DurationText;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

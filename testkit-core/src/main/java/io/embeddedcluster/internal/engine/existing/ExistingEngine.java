@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.existing;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -13,7 +14,6 @@ import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
-import io.embeddedcluster.internal.host.DurationText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;

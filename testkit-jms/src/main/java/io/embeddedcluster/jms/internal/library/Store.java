@@ -1,8 +1,8 @@
 package io.embeddedcluster.jms.internal.library;
 
+import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.jms.internal.bridge.BrokerListener;
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.host.live;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -177,7 +176,7 @@ public final class HttpEndpoint implements AutoCloseable {
                 })
                 .start();
         if (!UninterruptibleWait.on(started, START_TIMEOUT)) {
-            throw new IllegalStateException("the HTTP server did not start within " + DurationText.of(START_TIMEOUT));
+            throw new IllegalStateException("the HTTP server did not start within " + START_TIMEOUT.toSeconds() + " s");
         }
     }
 

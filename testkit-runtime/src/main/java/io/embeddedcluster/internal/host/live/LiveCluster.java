@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.host.DiskSpace;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
@@ -200,7 +199,7 @@ public final class LiveCluster implements AutoCloseable {
         CountDownLatch ended = new CountDownLatch(1);
         machine.execute(() -> machine.close(ended::countDown));
         if (!UninterruptibleWait.on(ended, CLOSE_TIMEOUT)) {
-            throw new IllegalStateException(name + " did not end within " + DurationText.of(CLOSE_TIMEOUT));
+            throw new IllegalStateException(name + " did not end within " + CLOSE_TIMEOUT.toSeconds() + " s");
         }
         machines.remove(name);
         fabric.remove(name);
@@ -227,7 +226,7 @@ public final class LiveCluster implements AutoCloseable {
         try {
             if (!UninterruptibleWait.on(ended, CLOSE_TIMEOUT)) {
                 throw new IllegalStateException(ended.getCount() + " of " + machines.size()
-                        + " machines did not end within " + DurationText.of(CLOSE_TIMEOUT));
+                        + " machines did not end within " + CLOSE_TIMEOUT.toSeconds() + " s");
             }
         } finally {
             machines.values().forEach(LiveMachine::release);

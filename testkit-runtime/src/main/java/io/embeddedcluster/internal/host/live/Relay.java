@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.fault.Toxic;
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.LinkLoop;
 import io.embeddedcluster.internal.host.NodeName;
@@ -193,7 +192,8 @@ public final class Relay implements AutoCloseable {
         CountDownLatch done = new CountDownLatch(1);
         loops.execute(loop, () -> change.accept(done::countDown));
         if (!UninterruptibleWait.on(done, CHANGE_TIMEOUT)) {
-            throw new IllegalStateException("the event loop did not answer within " + DurationText.of(CHANGE_TIMEOUT));
+            throw new IllegalStateException(
+                    "the event loop did not answer within " + CHANGE_TIMEOUT.toSeconds() + " s");
         }
     }
 

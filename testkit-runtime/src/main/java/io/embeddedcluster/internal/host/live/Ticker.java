@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.host.live;
 
-import io.embeddedcluster.internal.host.DurationText;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -68,7 +67,7 @@ public final class Ticker implements AutoCloseable {
     public void close() {
         stop();
         if (isStarted.get() && !Thread.currentThread().equals(thread) && !UninterruptibleWait.on(ended, END_TIMEOUT)) {
-            throw new IllegalStateException(name + " did not end within " + DurationText.of(END_TIMEOUT));
+            throw new IllegalStateException(name + " did not end within " + END_TIMEOUT.toSeconds() + " s");
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.host;
+package io.embeddedcluster.internal.engine;
 
 import java.math.BigDecimal;
 import java.time.Duration;
