@@ -48,6 +48,16 @@ class SnapshotsTest {
     }
 
     @Test
+    void failedSaveFailsOnlyTheRestore() {
+        try (Snapshots snapshots =
+                new Snapshots(new Login(new DatabaseUrl(Server.POSTGRESQL.newDatabase()), Server.USER, "wrong"))) {
+            assertThatThrownBy(snapshots.save()::run)
+                    .hasMessageContaining("cannot be saved: ")
+                    .hasMessageContaining("password");
+        }
+    }
+
+    @Test
     void mariaDbGetsItsRowsCountersAndObjectsBack() {
         restoreMySql(Server.MARIADB);
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Saves the rows and counters of one server in memory. To restore them, it removes the newer objects, and rewrites the tables that have changed.
- * A copy of a template would end the connections of a static pool, and takes longer.
+ * A copy of a template would end the connections of a static pool.
  *
  * <p>Threading: one thread at a time.
  */
@@ -55,7 +55,14 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
     @Override
     public Runnable save() {
         Map<String, Snapshot> saved = new HashMap<>();
-        inEachDatabase("saved", (name, connection) -> saved.put(name, read(connection)));
+        try {
+            inEachDatabase("saved", (name, connection) -> saved.put(name, read(connection)));
+        } catch (EngineException failure) {
+            // A container that ends with its run needs no restore.
+            return () -> {
+                throw failure;
+            };
+        }
         return () -> inEachDatabase(
                 "restored", (name, connection) -> write(connection, Objects.requireNonNull(saved.get(name))));
     }
