@@ -16,8 +16,11 @@ class SendAgainAfterTimeout extends Shop {
     @Override
     boolean place(KafkaProducer<String, String> producer, ProducerRecord<String, String> order)
             throws InterruptedException {
+        if (!isWrong) {
+            return super.place(producer, order);
+        }
         try {
-            producer.send(order).get(isWrong ? 2 : 120, TimeUnit.SECONDS);
+            producer.send(order).get(2, TimeUnit.SECONDS);
             return true;
         } catch (TimeoutException slow) {
             return super.place(producer, order);
