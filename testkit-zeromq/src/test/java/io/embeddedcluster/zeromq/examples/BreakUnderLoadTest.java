@@ -102,7 +102,6 @@ class BreakUnderLoadTest {
 
     @Test
     void brokenConnectionLosesWhatWasOnIt(ZeroMqLink link, World world) {
-        // tag::effects[]
         Effects<String> placed = world.effects("placed");
         Effects<String> shipped = world.effects("shipped");
         Fault cut = link.faults().message().onCall(2_500).cut();
@@ -119,7 +118,6 @@ class BreakUnderLoadTest {
 
         assertThatThrownBy(() -> shipped.check().atLeastOnce(placed))
                 .hasMessageContaining("\"order-2500\" was never shipped");
-        // end::effects[]
         assertThat(cut.timesFired()).isOne();
         List<String> lost = named(link, "lost-message");
         lost.removeIf("end"::equals);
