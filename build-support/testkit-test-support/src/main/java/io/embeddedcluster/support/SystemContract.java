@@ -192,7 +192,9 @@ public abstract class SystemContract<C extends RunningCluster> {
     final void pageOfARunCanFollowAMessage() {
         try (C cluster = start();
                 Client client = connect(cluster)) {
-            assumeTrue(cluster.history() instanceof MessageHistory, "this system has no queues");
+            assumeTrue(
+                    unlessRefused(cluster::history).orElse(null) instanceof MessageHistory,
+                    "this system has no history of queues");
             cluster.history().start();
 
             cluster.await().until("the cluster confirms a value", () -> client.append("coat"));
@@ -405,9 +407,9 @@ public abstract class SystemContract<C extends RunningCluster> {
     }
 
     /** {@return the fault; empty if the cluster refuses it with a reason} */
-    private static Optional<Fault> unlessRefused(Supplier<Fault> injection) {
+    private static <T> Optional<T> unlessRefused(Supplier<T> call) {
         try {
-            return Optional.of(injection.get());
+            return Optional.of(call.get());
         } catch (IllegalArgumentException | UnsupportedOperationException refusal) {
             assertThat(refusal).hasMessageMatching("(?s).*(expected: |is not supported).*");
             return Optional.empty();
