@@ -15,6 +15,7 @@ import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.zeromq.SocketType;
 import org.zeromq.ZMQ;
 
@@ -47,6 +48,10 @@ class UnboundEndpointTest extends LinkTestBase {
     }
 
     @Test
+    @DisabledIfEnvironmentVariable(
+            named = "UNDER_WINE",
+            matches = "true",
+            disabledReason = "under Wine, JeroMQ crashes the JVM as it closes a socket, also without the testkit")
     void messagesWaitInTheSenderUntilTheSocketBinds() {
         send(connect(SocketType.PUSH), "a");
         if (PortReservation.isPortable()) {

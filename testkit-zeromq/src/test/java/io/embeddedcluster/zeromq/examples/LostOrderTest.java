@@ -15,7 +15,7 @@ import org.zeromq.ZMQ;
 @DisabledIfEnvironmentVariable(
         named = "UNDER_WINE",
         matches = "true",
-        disabledReason = "under Wine, the JVM can crash in native code while JeroMQ closes a selector")
+        disabledReason = "under Wine, JeroMQ crashes the JVM as it closes a socket, also without the testkit")
 // tag::first[]
 @EmbeddedZeroMq
 class LostOrderTest {
