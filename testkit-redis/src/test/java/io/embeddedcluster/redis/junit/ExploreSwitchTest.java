@@ -15,6 +15,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.RepeatedTest;
@@ -82,6 +86,42 @@ class ExploreSwitchTest {
         @Test
         void cIsIdle() {
             assertThat(redis.nodes()).hasSize(1);
+        }
+    }
+
+    @Test
+    void eachFindHasItsOwnJournalAndPage() throws IOException {
+        Throwable first = failures(run(TwoBugsTestCase.class, ON)).get(0);
+        List<Throwable> finds = Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
+                .filter(find -> find.getMessage().contains("\nFault: "))
+                .toList();
+
+        assertThat(finds).hasSize(2);
+        assertThat(finds).map(find -> noted(find, "Picture of the run: ")).doesNotHaveDuplicates();
+        for (Throwable find : finds) {
+            assertThat(Files.readString(Path.of(noted(find, "File with the whole journal: "))))
+                    .contains(find.getMessage().contains("INCR of key coats") ? "coats" : "hats");
+        }
+    }
+
+    private static String noted(Throwable find, String label) {
+        return Stream.of(find.getSuppressed())
+                .flatMap(note -> note.getMessage().lines())
+                .filter(line -> line.startsWith(label))
+                .map(line -> line.substring(label.length()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class TwoBugsTestCase {
+        @Test
+        void counts(RedisCluster redis, RedisClient reader) {
+            retrying(redis, client -> client.incr("coats"));
+            retrying(redis, client -> client.incr("hats"));
+
+            assertThat(reader.get("coats")).isEqualTo("1");
+            assertThat(reader.get("hats")).isEqualTo("1");
         }
     }
 

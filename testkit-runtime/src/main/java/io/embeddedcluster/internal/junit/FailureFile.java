@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -41,8 +42,7 @@ public final class FailureFile {
      * @return the path, or the reason why the file could not be written
      */
     static String writeJournal(ExtensionContext test, Timeline timeline) {
-        Path file =
-                reports().resolve(FileName.ofTest(name(test)) + ".journal.txt").toAbsolutePath();
+        Path file = reports().resolve(nameOfRun(test) + ".journal.txt").toAbsolutePath();
         try {
             Files.createDirectories(file.getParent());
             try (PrintWriter out = new PrintWriter(new FileWriter(file.toFile(), StandardCharsets.UTF_8))) {
@@ -65,8 +65,8 @@ public final class FailureFile {
     static String writePage(ExtensionContext test, Timeline timeline, Throwable failure, long beginMicros) {
         try {
             // In a URL, the # before the number of a run would end the path.
-            Path file = Files.createDirectories(reports())
-                    .resolve(FileName.ofTest(name(test)).replace("#", "") + ".html");
+            Path file =
+                    Files.createDirectories(reports()).resolve(nameOfRun(test).replace("#", "") + ".html");
             Report report = new Report(name(test), failure.toString(), beginMicros);
             try (OutputStream out = new FileOutputStream(file.toFile())) {
                 Picture withoutFaults = test.getStore(NAMESPACE).get(Picture.class, Picture.class);
@@ -83,6 +83,12 @@ public final class FailureFile {
         return Files.createDirectories(reports())
                 .resolve(FileName.ofTest(name(test)) + ending)
                 .toAbsolutePath();
+    }
+
+    /** All nested runs of a test have its id, so the name of the run keeps the files of two finds apart. */
+    private static String nameOfRun(ExtensionContext test) {
+        Optional<String> run = NestedRun.of(test).map(nested -> "." + FileName.ofCommand(nested.name()));
+        return FileName.ofTest(name(test) + run.orElse(""));
     }
 
     /** {@return the class and the method, with the number of the run if there are several} */

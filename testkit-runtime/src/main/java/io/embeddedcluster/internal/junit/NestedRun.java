@@ -77,6 +77,11 @@ final class NestedRun {
         return context.getConfigurationParameter(KEY).map(RUNNING::get);
     }
 
+    /** {@return the faults of this run, in words} */
+    String name() {
+        return run.name();
+    }
+
     /** Closes an application context with the class, so that it does not work beside the next run. */
     static void closeWithClass(ExtensionContext test) {
         FreshRuns runs = new FreshRuns(TestWorlds.declarations(test), test);

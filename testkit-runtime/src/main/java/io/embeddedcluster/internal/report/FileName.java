@@ -21,7 +21,7 @@ public final class FileName {
         return safe.equals(test) && safe.length() <= MOST_CHARS ? test : withHash(safe, MOST_CHARS, test);
     }
 
-    /** {@return the name for the files of a command; a shell needs no quotes for it} */
+    /** {@return the name for the files of a command or of a run; a shell needs no quotes for it} */
     public static String ofCommand(String command) {
         return withHash(command.replaceAll("\\W+", "-"), MOST_CHARS_OF_A_COMMAND, command);
     }
