@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,8 @@ class CorpusFiguresTest {
 
     private static final Path PAGE = Path.of("..", "verification", "testkit-benchmarks", "README.md");
     private static final int QUICK_SECONDS = 10;
+    private static final int EARLY_RUN_COUNT = 20;
+    private static final Pattern RUN_OF_FIND = Pattern.compile("Found in run (\\d+)");
 
     private final List<Class<?>> entries = Corpus.entries();
 
@@ -44,6 +47,11 @@ class CorpusFiguresTest {
 
     private static boolean isQuick(List<String> seconds) {
         return isFound(seconds) && Integer.parseInt(seconds.get(0)) < QUICK_SECONDS;
+    }
+
+    private static boolean isFoundEarly(Class<?> entry) {
+        Matcher run = RUN_OF_FIND.matcher(Ledger.text(entry, Measure.FIND).orElse(""));
+        return run.find() && Integer.parseInt(run.group(1)) <= EARLY_RUN_COUNT;
     }
 
     private static boolean isUsual(List<String> tries) {
@@ -107,8 +115,9 @@ class CorpusFiguresTest {
                 row("the corrected twin always passes", Measure.TWIN_PASSES, tries -> !tries.contains("no")),
                 row("the printed code fails in 90 % of its runs", Measure.CODE_FAILS, CorpusFiguresTest::isUsual));
 
-        assertThat(count(Measure.FIND, CorpusFiguresTest::isQuick) * 10)
-                .as(table)
+        // The seconds depend on the machine, so only the table has them.
+        assertThat(entries.stream().filter(CorpusFiguresTest::isFoundEarly).count() * 10)
+                .as("ten times the finds within %d runs", EARLY_RUN_COUNT)
                 .isGreaterThanOrEqualTo(entries.size() * 8L);
         long foundCount = count(Measure.FIND, CorpusFiguresTest::isFound);
         assertThat(foundCount * 10).as(table).isGreaterThanOrEqualTo(entries.size() * 9L);
