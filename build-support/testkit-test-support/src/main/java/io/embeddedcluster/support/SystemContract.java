@@ -406,7 +406,7 @@ public abstract class SystemContract<C extends RunningCluster> {
         });
     }
 
-    /** {@return the fault; empty if the cluster refuses it with a reason} */
+    /** {@return the result; empty if the cluster refuses the call with a reason} */
     private static <T> Optional<T> unlessRefused(Supplier<T> call) {
         try {
             return Optional.of(call.get());
