@@ -116,6 +116,43 @@ class HistoryTest {
     }
 
     @Test
+    void recordOfAnAbortedTransactionIsNotStored() {
+        try (Cluster cluster = recorded().start();
+                KafkaProducer<String, String> shop = producer(cluster, "transactional.id=shop")) {
+            shop.initTransactions();
+            shop.beginTransaction();
+            shop.send(new ProducerRecord<>("orders", "a coat"));
+            shop.flush();
+            shop.abortTransaction();
+            shop.beginTransaction();
+            shop.send(new ProducerRecord<>("orders", "a hat"));
+            shop.flush();
+
+            assertThat(ClusterParts.of(cluster).engine().sources().orElseThrow().stories())
+                    .filteredOn(story -> story.contents().contains("a coat"))
+                    .extracting(story ->
+                            story.isStored() + " " + story.steps().get(0).action())
+                    .contains("false sent to orders in a transaction that was aborted");
+        }
+    }
+
+    @Test
+    void lossOfTheOnlyReplicaNamesItsSetting() {
+        try (Cluster cluster = recorded().brokers(1).start()) {
+            send(cluster, "a coat");
+            cluster.broker(1).powerLoss();
+            cluster.broker(1).start();
+            cluster.await().isRecovered();
+
+            assertThat(cluster.history().findings())
+                    .filteredOn(finding -> finding.name().equals("lost-write"))
+                    .singleElement()
+                    .asString()
+                    .contains("min.insync.replicas lets one replica alone acknowledge");
+        }
+    }
+
+    @Test
     void nothingIsRecordedUnlessTheTestAsksForIt() {
         try (Cluster cluster = Cluster.builder().topic("orders", 1).start()) {
             send(cluster, "1");

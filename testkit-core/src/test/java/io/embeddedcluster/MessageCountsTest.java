@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -49,6 +51,28 @@ class MessageCountsTest {
             assertThat(adapter.messageCounts()).isEqualTo(Map.of("topic orders", new MessageCounts(2, 1)));
             cluster.brokers().forEach(Broker::kill);
             assertThat(adapter.messageCounts()).isEmpty();
+        }
+    }
+
+    @Test
+    void groupThatHasLostItsLastMemberIsNamed() {
+        try (Cluster cluster =
+                Cluster.builder().topic(TopicSpec.of("orders", 1, 1)).start()) {
+            SystemAdapter adapter = ClusterParts.of(cluster).adapter();
+            Properties properties = cluster.clientProperties();
+            properties.put("group.id", "shipping");
+            try (var shipper = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+                shipper.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)));
+                assertThat(adapter.factsOfUndoneWork()).isEmpty();
+                shipper.subscribe(List.of("orders"));
+                cluster.await().until("the shipper has joined", () -> {
+                    shipper.poll(Duration.ofMillis(10));
+                    return !shipper.assignment().isEmpty();
+                });
+                assertThat(adapter.factsOfUndoneWork()).isEmpty();
+            }
+
+            assertThat(adapter.factsOfUndoneWork()).containsExactly("group shipping has no member any more");
         }
     }
 }

@@ -31,6 +31,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.command",
             ".internal.overview",
             ".internal.explore",
+            ".internal.explore.cause",
             ".internal.explore.judge",
             ".internal.world",
             ".internal.moment",

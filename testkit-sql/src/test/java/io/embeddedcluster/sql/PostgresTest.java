@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.Effects;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -102,6 +105,26 @@ class PostgresTest extends LinkContract {
             sleep.setQueryTimeout(1);
             assertThatThrownBy(() -> sleep.execute("select pg_sleep(100)")).hasMessageContaining("canceling statement");
         }
+    }
+
+    @Test
+    void causeKnowsThatAListenerHasLostItsConnection() throws Exception {
+        Client relay = linked();
+        relay.run("listen orders");
+        admin.run("notify orders");
+        assertThat(relay.connection.unwrap(PGConnection.class).getNotifications(30_000))
+                .hasSize(1);
+        SystemAdapter adapter =
+                ClusterParts.of(((JoinedWorld) world).links().get(0)).adapter();
+        assertThat(adapter.factsOfUndoneWork()).isEmpty();
+
+        relay.connection.close();
+
+        world.await()
+                .until(
+                        "the link has seen the end",
+                        () -> !adapter.factsOfUndoneWork().isEmpty());
+        assertThat(adapter.factsOfUndoneWork()).singleElement().asString().endsWith("until its next LISTEN");
     }
 
     @Test

@@ -39,10 +39,14 @@ final class LostOrder extends StagedCluster {
                 new MessageStory(
                         "1",
                         List.of("{\"id\":\"order-1\"}"),
+                        "orders",
+                        true,
                         List.of(new MessageStory.Step("stored in orders", "", 8_000))),
                 new MessageStory(
                         "2",
                         List.of("{\"id\":\"order-10\"}"),
+                        "other",
+                        true,
                         List.of(new MessageStory.Step("stored in other", "", 9_000))));
     }
 }

@@ -41,7 +41,7 @@ class QuietExplorationTest {
         List<String> green = output(GreenTestCase.class);
 
         assertThat(green.get(0))
-                .matches("Exploring .*GreenTestCase#test: 1 cases, in .*, with skipped time, for up to 60 s");
+                .matches("Exploring .*GreenTestCase#test: a plan of 1 case, in .*, with skipped time, for up to 60 s");
         assertThat(green.get(1)).startsWith("Exploration of ");
         assertThat(green).doesNotContain(CHATTER);
         assertThat(output(GreenTestCase.class, WITHOUT_WORKERS)).doesNotContain(CHATTER);

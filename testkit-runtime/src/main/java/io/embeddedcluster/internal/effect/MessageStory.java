@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The way of one message through one topic or queue, as the page of a run shows it.
+ * The way of one message through one topic or queue, as the page of a run and the cause of a find show it.
  *
  * @param id names the message in the findings of this run; another run can have other ids
  * @param contents the beginnings of its fields, such as its key and its value
+ * @param place the name of the topic or queue
+ * @param isStored false if the place has refused the message, or if a partition has lost or aborted it
  */
-public record MessageStory(String id, List<String> contents, List<Step> steps) {
+public record MessageStory(String id, List<String> contents, String place, boolean isStored, List<Step> steps) {
 
     /** A page follows so many messages of one cluster. */
     public static final int MOST = 1_000;
@@ -30,6 +32,8 @@ public record MessageStory(String id, List<String> contents, List<Step> steps) {
         return new MessageStory(
                 id,
                 contents,
+                place,
+                isStored,
                 steps.stream()
                         .map(step -> new Step(step.action(), step.detail(), otherMicros.applyAsLong(step.micros())))
                         .toList());

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.cause.UsualSteps;
+import io.embeddedcluster.internal.explore.cause.UsualWays;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import java.io.Serializable;
 import java.time.Duration;
@@ -35,6 +37,8 @@ record Baseline(
         Work atRest,
         @Nullable Set<String> background,
         Traces traces,
+        UsualSteps steps,
+        UsualWays ways,
         String withoutKills,
         List<String> untriedLinks,
         String adviceOnData,

@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.explore.cause.UsualSteps;
+import io.embeddedcluster.internal.explore.cause.UsualWays;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.io.Serializable;
@@ -33,6 +35,14 @@ record Baselines(Baseline first, Baseline second) implements Serializable {
         List<MomentCounts.Moment> shared = moments();
         return (name, occurrence) -> both().anyMatch(run -> run.counts().has(name))
                 || shared.stream().anyMatch(moment -> occurrence.hasWideName(moment.name()));
+    }
+
+    UsualSteps usualSteps() {
+        return first.steps().and(second.steps());
+    }
+
+    UsualWays usualWays() {
+        return first.ways().and(second.ways());
     }
 
     /** A slow start of one run must not count. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -302,6 +303,23 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .sorted(Comparator.comparing(kind -> !first.contains(kind.getKey())))
                 .map(kind -> ofOwnSteps(kind.getValue(), kind.getValue().count()));
         return Stream.concat(ofMessages, ofSteps).toList();
+    }
+
+    /** {@return the names of the usual topics and queues that have got more messages, without the word for their kind} */
+    List<String> fullerPlaces() {
+        return places(name -> isSurplus(name, work.messagesOf(name).storedCount()));
+    }
+
+    /** {@return the same with fewer messages} */
+    List<String> emptierPlaces() {
+        return places(this::lacksMessages);
+    }
+
+    private List<String> places(Predicate<String> isWanted) {
+        return baselines.second().atRest().messages().keySet().stream()
+                .filter(isWanted)
+                .map(name -> name.substring(name.indexOf(' ') + 1))
+                .toList();
     }
 
     /** {@return what the servers know only in this run} */

@@ -63,7 +63,8 @@ public record Exploration(
         Plan whole = Plan.of(baselines, spec.except(), skipsTime);
         Plan plan = new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further())
                 .only(planned -> spec.shard().has(planned) && isWanted(planned));
-        progress.accept("Exploring " + spec.test() + ": " + plan.cases().size() + " cases, "
+        progress.accept("Exploring " + spec.test() + ": a plan of "
+                + Summary.number(plan.cases().size(), "case") + ", "
                 + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
         Agenda agenda = new Agenda(
                 plan,

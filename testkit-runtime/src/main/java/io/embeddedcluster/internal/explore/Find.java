@@ -4,13 +4,9 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.Hit;
-import io.embeddedcluster.internal.moment.StepLog;
-import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,8 +19,6 @@ import java.util.stream.Stream;
 record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp.Place> setUp) {
 
     private static final int MOST_CHARS = 300;
-    private static final int MOST_DIFFERENCES = 4;
-    private static final int MOST_FINDINGS = 2;
 
     /**
      * Returns the failure of the test: the consequence, the fault and the cause in three lines, and code that repeats it.
@@ -38,12 +32,14 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
                 ? "The test failed " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
                         + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
                 : "";
+        CauseLine cause = new CauseLine(
+                failed,
+                Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", "")),
+                deaths.stream().map(Find::firstSentence).toList(),
+                words(failed.exception()));
         String lines = parts[0].replaceFirst("\\.$", "") + ". " + times + "Found in " + when + place() + ".\nFault: "
                 + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
-                + cause(Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", "")))
-                + (parts.length > 1
-                        ? ""
-                        : stepsAroundFault().map(story -> ". " + story).orElse("")) + ".";
+                + cause.text() + ".";
         AssertionError report = new AssertionError(
                 failed.times().log().withClientNames(lines) + "\n\n" + repetition(), failed.exception());
         report.setStackTrace(failed.exception().getStackTrace());
@@ -69,78 +65,6 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
                 .orElse("");
     }
 
-    /** {@return the steps of the application that the first fault has hit, if work is undone} */
-    private Optional<String> stepsAroundFault() {
-        return failed.times()
-                .hits()
-                .findFirst()
-                .filter(hit -> failed.hasWaited())
-                .flatMap(hit -> {
-                    Optional<String> application = hit.occurrence().application();
-                    List<StepLog.Step> steps = failed.times().log().steps().stream()
-                            .filter(step -> step.nanos() - failed.times().nanos() <= 0
-                                    && (application.isEmpty() || application.equals(step.application())))
-                            .toList();
-                    return StepsAroundFault.story(application.orElse("the clients"), steps, hit.nanos());
-                });
-    }
-
-    /** A check follows one message, and knows its reason. Without a check, the testkit can only list differences. */
-    private String cause(Optional<String> reason) {
-        List<String> differences = differences(reason.isPresent())
-                .distinct()
-                .filter(difference ->
-                        reason.filter(known -> known.contains(difference)).isEmpty())
-                .limit(MOST_DIFFERENCES)
-                .toList();
-        if (differences.isEmpty()) {
-            return reason.orElse(
-                    failed.times().mayHaveRepeatedWrite()
-                            ? "the server has handled the write whose answer was lost, and then a further write of this kind"
-                            : "the testkit has found no difference from the runs without faults, other than the fault");
-        }
-        return reason.map(known -> known + ". This run also differs").orElse("this run differs")
-                + " from the runs without faults: " + String.join("; ", differences);
-    }
-
-    private Stream<String> differences(boolean hasReason) {
-        Differences all = failed.differences();
-        return Stream.of(
-                        deaths.stream().limit(1).map(Find::firstSentence),
-                        hasReason ? Stream.<String>empty() : findings(),
-                        firstRefusal().stream(),
-                        failed.hasWaited() ? all.newFacts().stream() : Stream.<String>empty(),
-                        all.newSteps().stream().limit(MOST_FINDINGS),
-                        all.newDestinations().stream(),
-                        hasReason ? Stream.<String>empty() : all.wrongEffects().stream(),
-                        failed.hasWaited() ? Stream.<String>empty() : failed.times().zombieEffect().stream(),
-                        failed.hasWaited() ? all.backlogs().stream() : Stream.<String>empty(),
-                        hasReason
-                                ? Stream.<String>empty()
-                                : all
-                                        .otherNumbers(failed.times()
-                                                .hits()
-                                                .flatMap(hit -> hit.steps().stream())
-                                                .toList())
-                                        .stream())
-                .flatMap(some -> some);
-    }
-
-    /** The findings about a message that the failure names come first. */
-    private Stream<String> findings() {
-        String text = words(failed.exception());
-        return failed.differences().newFindings().stream()
-                .sorted(Comparator.comparing((String story) -> Pattern.compile("\"([^\"]+)\"")
-                        .matcher(story)
-                        .results()
-                        .noneMatch(name -> text.contains(name.group(1)))))
-                .limit(MOST_FINDINGS);
-    }
-
-    private JoinedWorld world() {
-        return failed.trial().world();
-    }
-
     private boolean needsCheck() {
         return failed.exception() instanceof CheckFailedError check
                 && check.result().anomalies().stream()
@@ -157,8 +81,8 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
         }
         return failed.differences().baselines().first().sources().entrySet().stream()
                 .filter(any -> failed.hasWaited())
-                .flatMap(source ->
-                        Coverage.of(world(), source.getKey(), source.getValue())
+                .flatMap(
+                        source -> Coverage.of(failed.trial().world(), source.getKey(), source.getValue())
                                 .failure()
                                 .flatMap(Find::story)
                                 .stream())
@@ -197,20 +121,5 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
 
     private static String shortened(String line) {
         return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "…" : line;
-    }
-
-    /** {@return the first request that a server has refused after a lost answer about the same key or znode, unless it has refused such a request before} */
-    private Optional<String> firstRefusal() {
-        return failed.times()
-                .hits()
-                .findFirst()
-                .filter(Hit::withholdsAnswerToWrite)
-                .flatMap(hit -> world().timeline().operations().stream()
-                        .filter(operation -> operation.outcome() == io.embeddedcluster.history.Outcome.FAIL
-                                && hit.isAbout(operation.subject()))
-                        .findFirst()
-                        .filter(operation -> operation.beginMicros() > hit.micros())
-                        .map(operation -> operation.node() + " refused \"" + operation.function() + " "
-                                + operation.subject() + "\" (" + operation.detail() + ")"));
     }
 }

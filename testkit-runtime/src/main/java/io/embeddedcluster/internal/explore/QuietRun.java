@@ -4,6 +4,8 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.explore.cause.UsualSteps;
+import io.embeddedcluster.internal.explore.cause.UsualWays;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
@@ -166,6 +168,8 @@ public final class QuietRun extends Run {
             new Rest(world.moments(), log).await(0);
         }
         Work atRest = Work.of(world, log, System.nanoTime());
+        UsualSteps steps = UsualSteps.of(log.steps());
+        UsualWays ways = UsualWays.of(Traces.stories(world));
         Set<String> background = SkippedTime.hasAgent() && !title.isEmpty() ? background(world, log, atRest) : null;
         List<String> untriedLinks = world.links().stream()
                 .map(ClusterParts::of)
@@ -187,6 +191,8 @@ public final class QuietRun extends Run {
                 atRest,
                 background,
                 traces,
+                steps,
+                ways,
                 withoutKills,
                 untriedLinks,
                 ofMembers(world, SystemAdapter::adviceOnData).orElse(""),

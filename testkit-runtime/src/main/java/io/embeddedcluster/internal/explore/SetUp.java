@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -57,7 +58,8 @@ public final class SetUp {
                 "To repeat it, use @Test, and add this line to the class:\n\n@TestPropertySource(properties = \""
                         + FAULT_OF_CONTEXT + "=" + aims.get(0) + "\")\n" + Trial.code(List.of(), needsCheck);
             case BEFORE_EACH ->
-                "To repeat it, use @Test, give the first @BeforeEach method a parameter World world, and begin this method with:\n\n"
+                "To repeat it, use @Test, import " + World.class.getName()
+                        + ", give the first @BeforeEach method a parameter World world, and begin this method with:\n\n"
                         + Trial.code(aims, needsCheck);
             case UNDECLARED -> trial.repetition(aims, needsCheck);
         };

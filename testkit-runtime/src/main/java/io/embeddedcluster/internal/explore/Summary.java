@@ -163,7 +163,7 @@ public record Summary(
         return rows.stream().filter(row -> row.result().category() == category).count();
     }
 
-    private static String number(long count, String noun) {
+    static String number(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.moment.Occurrence;
@@ -73,6 +74,15 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
                 world.members().stream()
                         .mapToLong(member -> member.adapter().givenUpCount())
                         .sum());
+    }
+
+    /** {@return the ways of the messages; empty if the history is too long} */
+    static List<MessageStory> stories(JoinedWorld world) {
+        try {
+            return world.timeline().stories();
+        } catch (IncompleteHistoryException tooLong) {
+            return List.of();
+        }
     }
 
     private static Map<String, Shape> lists(JoinedWorld world) {

@@ -4,6 +4,7 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.world.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -67,8 +68,8 @@ public interface Trial {
      * @param needsCheck whether only the check of the world shows the failure
      */
     default String repetition(List<ArmedFault.Aim> aims, boolean needsCheck) {
-        return "To repeat it, use @Test, add a parameter World world, and begin the test with:\n\n"
-                + code(aims, needsCheck);
+        return "To repeat it, use @Test, import " + World.class.getName()
+                + ", add a parameter World world, and begin the test with:\n\n" + code(aims, needsCheck);
     }
 
     /** {@return the statements that inject some faults} */

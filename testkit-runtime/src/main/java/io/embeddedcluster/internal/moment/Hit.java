@@ -54,6 +54,11 @@ public record Hit(
         return faultType.side() == FaultType.Side.AFTER && isCall() && occurrence.role() != RequestRole.READS;
     }
 
+    /** {@return whether the fault has come between a write and its server} */
+    public boolean precedesWrite() {
+        return faultType.side() == FaultType.Side.BEFORE && isCall() && occurrence.role() != RequestRole.READS;
+    }
+
     /** {@return whether a client gets an error for a call whose caller can be the test} */
     public boolean failsCall() {
         return isCall() && faultType.verdict().isPresent();
@@ -93,9 +98,7 @@ public record Hit(
 
     /** {@return the part of the world that the fault has struck: the application, or the first node of a cluster or link} */
     public String part() {
-        return strikesApplication()
-                ? "application"
-                : occurrence.member().cluster().nodes().get(0).name();
+        return strikesApplication() ? "application" : occurrence.system();
     }
 
     /** {@return whether the request is about a key, a znode or another subject with this name} */

@@ -52,6 +52,11 @@ public record Occurrence(
                 .orElseThrow();
     }
 
+    /** {@return a name for the cluster or link: the name of its first node} */
+    String system() {
+        return member.cluster().nodes().get(0).name();
+    }
+
     /** {@return false for a start, and for idle time} */
     public boolean isWork() {
         return role.isWork();

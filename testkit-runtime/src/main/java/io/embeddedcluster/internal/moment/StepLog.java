@@ -97,14 +97,6 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** An effect of an instance, at a time of {@link System#nanoTime}. */
     public record Effect(String instance, long nanos) {}
 
-    /**
-     * One step that is no read and has no empty answer.
-     *
-     * @param words with its own subject, which the name of its kind can lack
-     * @param application empty if the client belongs to no instance
-     */
-    public record Step(String kind, String words, RequestRole role, Optional<String> application, long nanos) {}
-
     private static final class Tally {
         private final String moment;
         private final Form form;
@@ -184,12 +176,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     private void noteStep(Occurrence occurrence) {
         RequestRole role = Form.of(occurrence) == Form.MESSAGE ? RequestRole.DELIVERS : occurrence.role();
         if (isStep(occurrence, role) && role != RequestRole.READS && steps.size() < MOST_STEPS) {
-            steps.add(new Step(
-                    occurrence.stepNames().get(0),
-                    occurrence.describeWithoutActor(),
-                    role,
-                    occurrence.application(),
-                    System.nanoTime()));
+            steps.add(Step.now(occurrence, role));
         }
     }
 

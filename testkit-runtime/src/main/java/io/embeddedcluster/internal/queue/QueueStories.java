@@ -35,6 +35,8 @@ final class QueueStories {
                         .map(RecordText::of)
                         .distinct()
                         .toList(),
+                events.get(0).queue(),
+                events.stream().anyMatch(event -> event.kind() == Kind.SENT),
                 events.stream()
                         .limit(MessageStory.MOST_STEPS)
                         .map(event ->

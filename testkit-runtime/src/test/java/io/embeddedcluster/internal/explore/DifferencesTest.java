@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class DifferencesTest {
 
     private static List<String> numbers(Work usual, Work failed, Map<String, String> findings) {
-        Baseline run =
-                new Baseline(null, null, null, null, Map.of(), usual, 0, usual, null, null, "", List.of(), "", "", 0);
+        Baseline run = new Baseline(
+                null, null, null, null, Map.of(), usual, 0, usual, null, null, null, null, "", List.of(), "", "", 0);
         return new Differences(new Baselines(run, run), failed, new Traces(findings, Map.of(), List.of(), 0))
                 .otherNumbers(List.of());
     }

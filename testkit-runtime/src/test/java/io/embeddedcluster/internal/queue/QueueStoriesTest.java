@@ -24,6 +24,8 @@ class QueueStoriesTest {
                 .isEqualTo(new MessageStory(
                         "1",
                         List.of("a coat"),
+                        "jobs",
+                        true,
                         List.of(
                                 new MessageStory.Step("stored in jobs", "client shop", 1),
                                 new MessageStory.Step(

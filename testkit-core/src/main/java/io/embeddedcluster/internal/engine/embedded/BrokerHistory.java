@@ -245,10 +245,11 @@ final class BrokerHistory implements KafkaHistory, Hints {
 
     /** {@return the log; empty if its topic is being deleted} */
     private Optional<LeaderLog> log(PartitionId id, int leader) {
+        BrokerLogs logs = new BrokerLogs(running);
+        TopicPartition name = new TopicPartition(id.topic(), id.partition());
         Optional<BrokerLogs.LogPart> whole = Optional.of(leader)
                 .filter(broker -> broker != PartitionImage.NO_LEADER)
-                .flatMap(broker ->
-                        new BrokerLogs(running).wholeLeaderLog(broker, new TopicPartition(id.topic(), id.partition())));
+                .flatMap(broker -> logs.wholeLeaderLog(broker, name));
         String topicId = id.topicId().toString();
         if (running.ledger().isDeletionAsked(topicId)) {
             return Optional.empty();
@@ -264,7 +265,8 @@ final class BrokerHistory implements KafkaHistory, Hints {
                 log.content().batches(),
                 log.end(),
                 running.ledger().released(topicId, id.partition()),
-                uncleanEpochs(id)));
+                uncleanEpochs(id),
+                logs.acknowledgesAlone(leader, name)));
     }
 
     private SortedSet<Integer> uncleanEpochs(PartitionId id) {

@@ -65,6 +65,17 @@ final class BrokerLogs {
                 broker, partition, replica -> Optional.of(new Extent(replica.promisedEnd(), replica.logEndOffset())));
     }
 
+    /** {@return whether this broker leads the partition, and needs no follower for an acknowledgement} */
+    boolean acknowledgesAlone(int broker, TopicPartition partition) {
+        return running.broker(broker)
+                .ask(
+                        "show its replica of " + partition,
+                        program -> program.node().replica(partition))
+                .flatMap(replica -> replica)
+                .filter(ReplicaStatus::acknowledgesAlone)
+                .isPresent();
+    }
+
     private Optional<ReplicaLog> log(
             int broker, TopicPartition partition, Function<ReplicaStatus, Optional<Extent>> extent) {
         return batches(broker, partition, extent).map(log -> ReplicaLog.of(broker, log.end(), log.content()));

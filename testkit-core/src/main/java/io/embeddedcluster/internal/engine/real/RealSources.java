@@ -157,7 +157,7 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
                     "the log of " + id + " has " + content.damage().get(0));
         }
         ReleasedRecords released = truth.ledger().released(id.topicId().toString(), id.partition());
-        read.logs().add(new LeaderLog(id, content.batches(), end, released, new TreeSet<>()));
+        read.logs().add(new LeaderLog(id, content.batches(), end, released, new TreeSet<>(), false));
         // With acks=1, an acknowledged batch can still be above the high watermark.
         ReplicaLog whole = ReplicaLog.of(leader, Long.MAX_VALUE, content, BatchContents::of);
         read.losses()

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The moments of the clients of brokers and quorum nodes, and what the servers keep for these clients. */
 final class KafkaAdapter extends SystemAdapter {
@@ -251,6 +252,14 @@ final class KafkaAdapter extends SystemAdapter {
 
     @Override
     public List<String> factsOfUndoneWork() {
+        Stream<String> ofGroups = groups().stream()
+                .filter(group -> group.members().isEmpty() && group.epoch() > 0)
+                .limit(1)
+                .map(group -> "group " + group.groupId() + " has no member any more");
+        return Stream.concat(ofGroups, endedSessions().stream()).toList();
+    }
+
+    private List<String> endedSessions() {
         if (!can(KafkaCapability.SESSIONS)
                 || !engine.hasHistory()
                 || !engine.history().isRecording()) {

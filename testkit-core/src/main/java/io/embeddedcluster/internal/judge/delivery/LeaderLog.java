@@ -23,6 +23,7 @@ public final class LeaderLog {
     private final ReleasedRecords released;
     private final long releasedEnd;
     private final SortedSet<Integer> uncleanEpochs;
+    private final boolean acknowledgesAlone;
     private final BatchFate[] fates;
 
     /**
@@ -32,24 +33,27 @@ public final class LeaderLog {
      * @param committedEnd the end of the records that consumers can read; exclusive
      * @param released the records that retention or compaction may have deleted
      * @param uncleanEpochs the leader epochs that began with an unclean election
+     * @param acknowledgesAlone whether {@code min.insync.replicas} is known to ask for no follower
      */
     public LeaderLog(
             PartitionId partition,
             List<RecordBatch> batches,
             long committedEnd,
             ReleasedRecords released,
-            SortedSet<Integer> uncleanEpochs) {
+            SortedSet<Integer> uncleanEpochs,
+            boolean acknowledgesAlone) {
         this.partition = partition;
         this.batches = batches;
         this.committedEnd = committedEnd;
         this.released = released;
         this.releasedEnd = Math.max(released.deletedBefore(), released.compactedBefore());
         this.uncleanEpochs = uncleanEpochs;
+        this.acknowledgesAlone = acknowledgesAlone;
         fates = BatchFate.of(batches);
     }
 
     static LeaderLog empty(PartitionId partition) {
-        return new LeaderLog(partition, List.of(), 0, new ReleasedRecords(0, 0), new TreeSet<>());
+        return new LeaderLog(partition, List.of(), 0, new ReleasedRecords(0, 0), new TreeSet<>(), false);
     }
 
     PartitionId partition() {
@@ -132,6 +136,10 @@ public final class LeaderLog {
     /** {@return the first leader epoch after this one that began with an unclean election} */
     Optional<Integer> uncleanEpochAfter(int leaderEpoch) {
         return uncleanEpochs.tailSet(leaderEpoch + 1).stream().findFirst();
+    }
+
+    boolean acknowledgesAlone() {
+        return acknowledgesAlone;
     }
 
     boolean hadUncleanElection() {

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.operation.Acknowledged;
 import io.embeddedcluster.internal.judge.operation.Acquired;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -105,7 +107,10 @@ public final class RecordStories {
             add(
                     record,
                     (isAppended ? "sent to " : "sent, but not stored in ")
-                            + write.partition().topic(),
+                            + write.partition().topic()
+                            + (fate(write).filter(BatchFate.ABORTED::equals).isPresent()
+                                    ? " in a transaction that was aborted"
+                                    : ""),
                     write,
                     "; " + place);
         }
@@ -122,13 +127,31 @@ public final class RecordStories {
                         .orElse(List.of());
     }
 
+    /** {@return the fate of a batch; empty if the log lacks it} */
+    private Optional<BatchFate> fate(Produced write) {
+        return evidence.log(write.partition())
+                .filter(log -> log.has(write))
+                .map(log -> log.fate(log.indexFrom(write.offset())));
+    }
+
+    /** Only a log that the testkit has read, and that is whole, shows a loss. */
+    private boolean isStored(Produced write) {
+        return write.offset() != Produced.NOT_APPENDED
+                && fate(write)
+                        .map(BatchFate::isValid)
+                        .orElseGet(() -> evidence.log(write.partition()).stream()
+                                .allMatch(log -> log.mayBeGone(write.offset())));
+    }
+
     private Followed follow(Produced write, LogRecord record, String id) {
         List<String> contents = Stream.of(record.key(), record.value())
                 .filter(Objects::nonNull)
                 .map(RecordText::of)
                 .toList();
         Followed followed = new Followed(
-                write.batch().fingerprint(), new MessageStory(id, contents, new ArrayList<>()), new HashSet<>());
+                write.batch().fingerprint(),
+                new MessageStory(id, contents, write.partition().topic(), isStored(write), new ArrayList<>()),
+                new HashSet<>());
         all.add(followed);
         return followed;
     }

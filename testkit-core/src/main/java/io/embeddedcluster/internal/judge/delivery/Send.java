@@ -154,7 +154,10 @@ final class Send {
                         .map(
                                 epoch -> ", but an unclean election (leader epoch " + epoch
                                         + ") chose a replica that did not have it; unclean.leader.election.enable=true allows this")
-                        .orElse(", but the log of the leader does not have it at offset " + acknowledged.offset());
+                        .orElse(", but the log of the leader does not have it at offset " + acknowledged.offset()
+                                + (log.acknowledgesAlone()
+                                        ? "; min.insync.replicas lets one replica alone acknowledge the records of this topic"
+                                        : ""));
     }
 
     private record Contents(String client, long fingerprint) {}

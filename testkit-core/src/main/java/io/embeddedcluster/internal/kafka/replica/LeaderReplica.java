@@ -458,6 +458,11 @@ public final class LeaderReplica implements ReplicaRole {
         return progress != null && progress.isCaughtUp(log.endOffset(), nowMillis, settings.lagTimeMaxMillis());
     }
 
+    /** {@return whether {@code min.insync.replicas} lets this leader acknowledge records without a follower} */
+    public boolean acknowledgesAlone() {
+        return effectiveMinIsr() == 1;
+    }
+
     private boolean isUnderMinIsr() {
         return rules.isUnderMinIsr(committedIsr.size(), effectiveMinIsr());
     }

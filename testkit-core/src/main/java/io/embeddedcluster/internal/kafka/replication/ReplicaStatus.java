@@ -15,6 +15,7 @@ import java.util.List;
  * @param leaderEpoch the leader epoch of the replica, -1 before the first
  * @param isr the in-sync replicas that the leader knows; empty on a follower
  * @param isIsrChanging whether the leader has proposed another ISR, which may be in force already
+ * @param acknowledgesAlone whether this replica leads, and {@code min.insync.replicas} asks for no follower
  * @param logStartOffset the log start offset
  * @param highWatermark the end of the records that this replica knows to be committed; exclusive
  * @param promisedEnd as for {@link io.embeddedcluster.internal.kafka.replica.ReplicaRole#promisedEnd}; exclusive
@@ -28,6 +29,7 @@ public record ReplicaStatus(
         int leaderEpoch,
         List<Integer> isr,
         boolean isIsrChanging,
+        boolean acknowledgesAlone,
         long logStartOffset,
         long highWatermark,
         long promisedEnd,
@@ -53,6 +55,7 @@ public record ReplicaStatus(
                 replica.leaderEpoch(),
                 replica.leader().map(LeaderReplica::isr).orElse(List.of()),
                 replica.leader().filter(LeaderReplica::isIsrChanging).isPresent(),
+                replica.leader().filter(LeaderReplica::acknowledgesAlone).isPresent(),
                 hosted.log().startOffset(),
                 replica.highWatermark(),
                 replica.promisedEnd(),

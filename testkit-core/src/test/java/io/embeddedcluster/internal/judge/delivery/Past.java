@@ -251,7 +251,8 @@ final class Past {
     private Evidence evidence() {
         return new Evidence(
                         Effect.among(recording.operations(), effects),
-                        List.of(new LeaderLog(ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs)),
+                        List.of(new LeaderLog(
+                                ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs, false)),
                         mayCoordinatorsHaveLost)
                 .withShareGroups(shareGroups);
     }

@@ -15,6 +15,7 @@ import io.embeddedcluster.internal.journal.Vocabulary;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.real.InstancePorts;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,7 @@ final class RedisAdapter extends SystemAdapter {
     private static final Set<String> STARTING =
             Set.of("HELLO", "AUTH", "SELECT", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "SCRIPT", "SENTINEL", "CLUSTER");
 
+    private static final Set<String> SUBSCRIBING = Vocabulary.words("subscribe psubscribe ssubscribe");
     private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
     private static final Set<String> RECEIVING = Vocabulary.words(
             "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX BZPOPMIN BZPOPMAX");
@@ -134,19 +136,43 @@ final class RedisAdapter extends SystemAdapter {
         operator.engine().endLeases(address -> request.peer().endsWith(" " + address));
     }
 
-    /** An application that repeats a refused command for ever often has an old master, or an old script. */
     @Override
     public List<String> factsOfUndoneWork() {
         try {
-            return operator.engine().hasHistory() ? repeatedErrors() : List.of();
+            List<Operation> history =
+                    operator.engine().hasHistory() ? operator.engine().history().operations() : List.of();
+            return Stream.concat(repeatedErrors(history).stream(), renewedSubscription(history).stream())
+                    .toList();
         } catch (IncompleteHistoryException tooLong) {
             return List.of();
         }
     }
 
-    private List<String> repeatedErrors() {
+    /** {@return a subscription that a client has made again after a message was published} */
+    private static Optional<String> renewedSubscription(List<Operation> history) {
+        Set<String> subscriptions = new HashSet<>();
+        Set<String> beforeLastMessage = new HashSet<>();
+        for (Operation operation : history) {
+            if (operation.function().endsWith("publish")) {
+                beforeLastMessage.addAll(subscriptions);
+            } else if (SUBSCRIBING.contains(operation.function())) {
+                String channels = (operation.subject() + " " + operation.detail())
+                        .replaceAll("arguments=| (reply|error)=.*", "")
+                        .strip();
+                if (beforeLastMessage.contains(channels)) {
+                    return Optional.of("a client subscribed to " + channels
+                            + " anew, and Redis keeps no earlier message of a channel for it");
+                }
+                subscriptions.add(channels);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** An application that repeats a refused command for ever often has an old master, or an old script. */
+    private static List<String> repeatedErrors(List<Operation> history) {
         Map<String, Integer> counts = new LinkedHashMap<>();
-        for (Operation operation : operator.engine().history().operations()) {
+        for (Operation operation : history) {
             Matcher error = ERROR_CODE.matcher(operation.detail());
             if (error.find() && CommandNames.hasKeys(operation.function().toUpperCase(Locale.ROOT))) {
                 counts.merge(

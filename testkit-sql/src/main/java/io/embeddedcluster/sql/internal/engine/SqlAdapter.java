@@ -126,6 +126,14 @@ final class SqlAdapter extends SystemAdapter {
     }
 
     @Override
+    public List<String> factsOfUndoneWork() {
+        return engine.hasEndedListener()
+                ? List.of("a connection that got notifications of " + node.name()
+                        + " has ended, and PostgreSQL keeps no notification for a client until its next LISTEN")
+                : List.of();
+    }
+
+    @Override
     public List<FaultType> faultTypes() {
         return Stream.of(
                         FaultType.after(

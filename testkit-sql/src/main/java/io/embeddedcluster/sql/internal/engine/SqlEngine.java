@@ -133,6 +133,10 @@ public final class SqlEngine extends LiveEngine {
         return slot.ask("name a use of the clock", SqlNode::useOfClock).flatMap(name -> name);
     }
 
+    boolean hasEndedListener() {
+        return slot.ask("look for an ended listener", SqlNode::hasEndedListener).orElse(false);
+    }
+
     boolean hasRefusedWrite() {
         return slot.ask("look for a refused write", SqlNode::hasRefusedWrite).orElse(false);
     }

@@ -57,7 +57,8 @@ final class SqlConnection {
     private @Nullable Runnable whenAnswered;
 
     private boolean isAnswerHidden;
-    private boolean getsNotifications;
+    private boolean getsUnaskedMessages;
+    private boolean listens;
     private boolean hasClientLeft;
     private boolean hasServerLeft;
     private boolean isLingering;
@@ -146,7 +147,7 @@ final class SqlConnection {
             case CONNECTING, HOLDS, ENDED -> {}
         }
         passEnds();
-        if (mode != Mode.ENDED && (whenAnswered != null || getsNotifications || mode == Mode.PASSES_BYTES)) {
+        if (mode != Mode.ENDED && (whenAnswered != null || getsUnaskedMessages || mode == Mode.PASSES_BYTES)) {
             node.expecting.add(this);
         } else {
             node.expecting.remove(this);
@@ -195,7 +196,8 @@ final class SqlConnection {
         ByteBuffer message = read(protocol::nextMessage, ofServer);
         if (message != null && (!isAnswerHidden || protocol.isUnasked(message))) {
             forClient.add(message);
-            getsNotifications |= next == null && protocol.session().isLoggedIn();
+            getsUnaskedMessages |= next == null && protocol.session().isLoggedIn();
+            listens |= protocol.isNotification(message);
         }
         return message != null || mode != Mode.READS;
     }
@@ -261,6 +263,9 @@ final class SqlConnection {
     private void end(Consumer<Stream> ending) {
         if (mode != Mode.ENDED) {
             mode = Mode.ENDED;
+            if (listens) {
+                node.noteEndedListener();
+            }
             Optional.ofNullable(exchange).ifPresent(node.history::giveUp);
             ending.accept(client);
             ending.accept(server());

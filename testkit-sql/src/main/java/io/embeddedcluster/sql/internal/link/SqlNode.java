@@ -29,6 +29,7 @@ public final class SqlNode implements NodeProgram {
     private final Set<String> firstWriters = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
     private boolean hasRefusedWrite;
+    private boolean hasEndedListener;
     private int failoverCount;
 
     /**
@@ -66,6 +67,15 @@ public final class SqlNode implements NodeProgram {
     /** {@return whether an old connection has got an error since the last failover} */
     public boolean hasRefusedWrite() {
         return hasRefusedWrite;
+    }
+
+    void noteEndedListener() {
+        hasEndedListener = true;
+    }
+
+    /** {@return whether a connection that has got a notification has ended} */
+    public boolean hasEndedListener() {
+        return hasEndedListener;
     }
 
     int failoverCount() {

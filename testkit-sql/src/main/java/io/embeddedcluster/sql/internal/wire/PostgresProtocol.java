@@ -163,6 +163,11 @@ public final class PostgresProtocol implements Protocol {
     }
 
     @Override
+    public boolean isNotification(ByteBuffer message) {
+        return message.get(0) == 'A';
+    }
+
+    @Override
     public Optional<ByteBuffer> question() {
         isAsking = isolation.isEmpty() && answers.isSynced() && !session.isAborted;
         return isAsking ? Optional.of(PostgresMessages.query("SHOW transaction_isolation")) : Optional.empty();

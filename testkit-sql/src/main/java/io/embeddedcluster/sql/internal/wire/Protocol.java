@@ -57,6 +57,11 @@ public interface Protocol {
     /** {@return whether the client must get a message also if it comes during a hidden request} */
     boolean isUnasked(ByteBuffer message);
 
+    /** {@return whether a message is a notification for a client that listens} */
+    default boolean isNotification(ByteBuffer message) {
+        return false;
+    }
+
     /** {@return a hidden request whose answer {@link #canFail} needs} */
     Optional<ByteBuffer> question();
 

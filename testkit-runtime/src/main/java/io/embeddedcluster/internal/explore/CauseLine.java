@@ -1,0 +1,162 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.explore.cause.Overtaking;
+import io.embeddedcluster.internal.explore.cause.StepsAroundFault;
+import io.embeddedcluster.internal.explore.cause.UsualSteps;
+import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.Step;
+import io.embeddedcluster.world.Instance;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the third line of a {@link Find}. A check follows one message, and knows its reason. Without a check, the line lists differences from the runs
+ * without faults. The world of the run must still be open.
+ *
+ * @param reason what a check says about its message
+ * @param deaths one sentence for each dead thread of an instance
+ * @param failure the text with which the test has failed
+ */
+record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths, String failure) {
+
+    private static final int MOST_DIFFERENCES = 4;
+    private static final int MOST_FINDINGS = 2;
+
+    /** {@return the sentences, without the last full stop} */
+    String text() {
+        Optional<String> nearSteps = firstHit()
+                .filter(any -> reason.isEmpty() && failed.hasWaited())
+                .flatMap(hit -> ofApplication(hit).story());
+        return Stream.of(Optional.of(reasonAndDifferences()), firstHit().flatMap(this::order), nearSteps)
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(". "));
+    }
+
+    private String reasonAndDifferences() {
+        List<String> differences = differences()
+                .distinct()
+                .filter(difference ->
+                        reason.filter(known -> known.contains(difference)).isEmpty())
+                .limit(MOST_DIFFERENCES)
+                .toList();
+        if (differences.isEmpty()) {
+            return reason.orElse(
+                    failed.times().mayHaveRepeatedWrite()
+                            ? "the server has handled the write whose answer was lost, and then a further write of this kind"
+                            : "the testkit has found no difference from the runs without faults, other than the fault");
+        }
+        return reason.map(known -> known + ". This run also differs").orElse("this run differs")
+                + " from the runs without faults: " + String.join("; ", differences);
+    }
+
+    /** The most telling differences come first. */
+    private Stream<String> differences() {
+        Differences all = failed.differences();
+        UsualSteps usual = all.baselines().usualSteps();
+        boolean lacksReason = reason.isEmpty();
+        boolean lacksStory = lacksReason && all.newFindings().isEmpty();
+        boolean hasWaited = failed.hasWaited();
+        Optional<StepsAroundFault> ofInstance = firstHit().flatMap(this::ofInstance);
+        return Stream.of(
+                        deaths.stream().limit(1),
+                        only(lacksReason, findings()),
+                        firstRefusal().stream(),
+                        only(hasWaited, all.newFacts().stream()),
+                        only(lacksStory && hasWaited, ofInstance.flatMap(StepsAroundFault::endOfWrites).stream()),
+                        only(!hasWaited, usual.secondWriter(steps(any -> true)).stream()),
+                        all.newSteps().stream().limit(MOST_FINDINGS),
+                        all.newDestinations().stream(),
+                        only(lacksReason, all.wrongEffects().stream()),
+                        only(!hasWaited, failed.times().zombieEffect().stream()),
+                        only(lacksStory, oddMessage().stream()),
+                        only(lacksStory && hasWaited, ofInstance.flatMap(usual::otherSuccessor).stream()),
+                        only(hasWaited, all.backlogs().stream()),
+                        only(lacksReason, all.otherNumbers(kindsOfHits()).stream()))
+                .flatMap(some -> some);
+    }
+
+    private static Stream<String> only(boolean isWanted, Stream<String> differences) {
+        return isWanted ? differences : Stream.empty();
+    }
+
+    /** {@return an order of steps that has let the fault do harm} */
+    private Optional<String> order(Hit hit) {
+        String kind = hit.steps().get(0);
+        if (hit.isOnlyOvertaken()) {
+            return Overtaking.story(
+                    steps(step -> step.nanos() - hit.nanos() > 0),
+                    kind,
+                    hit.occurrence().instance().map(Instance::name).orElse(""));
+        }
+        StepsAroundFault around = ofInstance(hit).orElseGet(() -> ofApplication(hit));
+        return around.stepInOpenTransaction()
+                .or(() -> around.confirmationBefore(kind).filter(any -> failed.hasWaited() && hit.precedesWrite()));
+    }
+
+    private Optional<Hit> firstHit() {
+        return failed.times().hits().findFirst();
+    }
+
+    private List<String> kindsOfHits() {
+        return failed.times().hits().flatMap(hit -> hit.steps().stream()).toList();
+    }
+
+    private StepsAroundFault ofApplication(Hit hit) {
+        Optional<String> application = hit.occurrence().application();
+        return StepsAroundFault.of(
+                application.orElse("the clients"),
+                steps(step -> application.stream().allMatch(step.application()::equals)),
+                hit.nanos());
+    }
+
+    private Optional<StepsAroundFault> ofInstance(Hit hit) {
+        return hit.occurrence()
+                .instance()
+                .map(Instance::name)
+                .map(name ->
+                        StepsAroundFault.of(name, steps(step -> step.instance().equals(name)), hit.nanos()));
+    }
+
+    /** {@return some of the steps until the failure} */
+    private List<Step> steps(Predicate<Step> isWanted) {
+        return failed.times().log().steps().stream()
+                .filter(step -> step.nanos() - failed.times().nanos() <= 0)
+                .filter(isWanted)
+                .toList();
+    }
+
+    private Optional<String> oddMessage() {
+        Differences all = failed.differences();
+        return all.baselines()
+                .usualWays()
+                .oddMessage(Traces.stories(failed.trial().world()), all.fullerPlaces(), all.emptierPlaces());
+    }
+
+    /** The findings about a message that the failure names come first. */
+    private Stream<String> findings() {
+        return failed.differences().newFindings().stream()
+                .sorted(Comparator.comparing((String story) -> Pattern.compile("\"([^\"]+)\"")
+                        .matcher(story)
+                        .results()
+                        .noneMatch(name -> failure.contains(name.group(1)))))
+                .limit(MOST_FINDINGS);
+    }
+
+    /** {@return the first request that a server has refused after a lost answer about the same key or znode, unless it has refused such a request before} */
+    private Optional<String> firstRefusal() {
+        return firstHit()
+                .filter(Hit::withholdsAnswerToWrite)
+                .flatMap(hit -> failed.trial().world().timeline().operations().stream()
+                        .filter(operation -> operation.outcome() == Outcome.FAIL && hit.isAbout(operation.subject()))
+                        .findFirst()
+                        .filter(operation -> operation.beginMicros() > hit.micros())
+                        .map(operation -> operation.node() + " refused \"" + operation.function() + " "
+                                + operation.subject() + "\" (" + operation.detail() + ")"));
+    }
+}

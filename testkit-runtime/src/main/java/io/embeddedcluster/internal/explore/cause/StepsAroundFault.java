@@ -1,0 +1,117 @@
+package io.embeddedcluster.internal.explore.cause;
+
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.moment.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The steps of an application or an instance around a fault. The step that loses work can be the same as in a run without faults, such as a commit that
+ * comes too early. So no difference shows it. Each text is a sentence, or a part of a sentence, without a full stop.
+ *
+ * @param actor the name of the application or the instance
+ * @param before oldest first, like the steps after the fault
+ */
+public record StepsAroundFault(String actor, List<Step> before, List<Step> after) {
+
+    private static final int MOST_KINDS = 3;
+
+    /** @param steps of the actor until the failure, oldest first */
+    public static StepsAroundFault of(String actor, List<Step> steps, long faultNanos) {
+        List<Step> before =
+                steps.stream().filter(step -> step.nanos() - faultNanos <= 0).toList();
+        return new StepsAroundFault(actor, before, steps.subList(before.size(), steps.size()));
+    }
+
+    /** {@return the nearest steps on both sides, in two sentences; empty without steps} */
+    public Optional<String> story() {
+        if (before.isEmpty() && after.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean hasStoppedToReceive = receiptCount(before) > 0 && !after.isEmpty() && receiptCount(after) == 0;
+        return Optional.of("Steps of " + actor + " before the fault: " + words(reversed(nearest(reversed(before))))
+                + ". After it: " + words(nearest(after))
+                + (hasStoppedToReceive ? "; no further message went to " + actor : ""));
+    }
+
+    /** {@return a step in another system that came between a write and its commit, if the fault has come before the commit} */
+    public Optional<String> stepInOpenTransaction() {
+        Step open = null;
+        Step inside = null;
+        for (Step step : before) {
+            if (open == null) {
+                open = step.awaitsCommit() ? step : null;
+            } else if (!step.system().equals(open.system())) {
+                inside = inside == null && !step.isReceipt() ? step : inside;
+            } else if (!step.awaitsCommit()) {
+                open = null;
+                inside = null;
+            }
+        }
+        return open == null || inside == null
+                ? Optional.empty()
+                : Optional.of("Before the fault, " + inside.words() + " came while the " + open.words() + " of " + actor
+                        + " was not committed");
+    }
+
+    /**
+     * Returns a confirmation that came after the fault, and before a server handled the request of the fault.
+     *
+     * @param request the kind of a write that the fault has kept from its server
+     */
+    public Optional<String> confirmationBefore(String request) {
+        return after.stream()
+                .takeWhile(step -> !step.kind().equals(request))
+                .filter(step -> step.role() == RequestRole.CONFIRMS)
+                .findFirst()
+                .map(step -> "After the fault, " + step.words() + " came before a server had handled any further "
+                        + request + " of " + actor);
+    }
+
+    /** {@return that the actor still gets messages, but writes no more} The last message can need no write. */
+    public Optional<String> endOfWrites() {
+        return reversed(before).stream()
+                .filter(Step::isWrite)
+                .findFirst()
+                .filter(any -> receiptCount(after) > 1 && after.stream().noneMatch(Step::isWrite))
+                .map(last ->
+                        actor + " still got messages after the fault, but no further write of it was handled, such as "
+                                + last.kind());
+    }
+
+    /** {@return the first step of each of the first kinds, and the first confirmation in any case} */
+    private static List<Step> nearest(List<Step> steps) {
+        Map<String, Step> byKind = new LinkedHashMap<>();
+        for (Step step : steps) {
+            if (byKind.size() < MOST_KINDS) {
+                byKind.putIfAbsent(step.kind(), step);
+            }
+        }
+        steps.stream()
+                .filter(step -> step.role() == RequestRole.CONFIRMS)
+                .findFirst()
+                .ifPresent(step -> byKind.putIfAbsent(step.kind(), step));
+        return List.copyOf(byKind.values());
+    }
+
+    private static long receiptCount(List<Step> steps) {
+        return steps.stream().filter(Step::isReceipt).count();
+    }
+
+    private static List<Step> reversed(List<Step> steps) {
+        List<Step> copy = new ArrayList<>(steps);
+        Collections.reverse(copy);
+        return copy;
+    }
+
+    private static String words(List<Step> steps) {
+        return steps.isEmpty()
+                ? "no write, delivery or effect was seen"
+                : steps.stream().map(Step::words).collect(Collectors.joining(", then "));
+    }
+}

@@ -1,0 +1,51 @@
+package io.embeddedcluster.internal.explore.cause;
+
+import static io.embeddedcluster.internal.explore.cause.Steps.around;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class StepsAroundFaultTest {
+
+    @Test
+    void earlyCommitIsNamedBehindAnyNumberOfWrites() {
+        assertThat(around(6, "FETCH", "ACK", "A", "B", "C", "D", "D").story())
+                .hasValue(
+                        "Steps of shop before the fault: ACK, then B, then C, then D. After it: no write, delivery or effect was seen");
+    }
+
+    @Test
+    void inputThatNeverComesAgainIsNamed() {
+        assertThat(around(0, "FETCH", "ACK").story().orElseThrow())
+                .endsWith("After it: ACK; no further message went to shop");
+        assertThat(around(0, "FETCH", "A", "B", "C", "FETCH").story().orElseThrow())
+                .endsWith("After it: A, then B, then C");
+    }
+
+    @Test
+    void stepInAnotherSystemIsNamedOnlyWhileTheTransactionIsOpen() {
+        assertThat(around(3, "INSERT", "FETCH", "SEND", "UPDATE", "COMMIT").stepInOpenTransaction())
+                .hasValue("Before the fault, SEND came while the INSERT of shop was not committed");
+        assertThat(around(3, "INSERT", "SEND", "COMMIT", "INSERT").stepInOpenTransaction())
+                .isEmpty();
+        assertThat(around(2, "INSERT", "COMMIT", "SEND").stepInOpenTransaction())
+                .isEmpty();
+    }
+
+    @Test
+    void confirmationIsNamedOnlyIfItComesBeforeTheRepeatedWrite() {
+        assertThat(around(0, "FETCH", "ACK", "SET").confirmationBefore("SET"))
+                .hasValue("After the fault, ACK came before a server had handled any further SET of shop");
+        assertThat(around(0, "ACK", "SET", "ACK").confirmationBefore("SET")).isEmpty();
+    }
+
+    @Test
+    void actorThatOnlyReceivesIsNamed() {
+        assertThat(around(1, "FETCH", "SET", "FETCH", "FETCH").endOfWrites())
+                .hasValue(
+                        "shop still got messages after the fault, but no further write of it was handled, such as SET");
+        assertThat(around(1, "FETCH", "SET", "FETCH", "FETCH", "SEND").endOfWrites())
+                .isEmpty();
+        assertThat(around(1, "FETCH", "SET", "FETCH").endOfWrites()).isEmpty();
+    }
+}
