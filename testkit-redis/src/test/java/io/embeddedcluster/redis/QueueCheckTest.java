@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
@@ -72,6 +73,15 @@ class QueueCheckTest {
         assertThat(adapter.factsOfUndoneWork())
                 .containsExactly(
                         "a client subscribed to [\"orders\"] anew, and Redis keeps no earlier message of a channel for it");
+    }
+
+    @Test
+    void pollOfATestIsNoSurplusOfWrites() {
+        SystemAdapter adapter = ClusterParts.of(redis).adapter();
+
+        assertThat(Stream.of("GET", "HKEYS", "SSCAN", "ZREVRANGE", "XINFO").map(adapter::role))
+                .containsOnly(RequestRole.READS);
+        assertThat(Stream.of("GETDEL", "SORT", "EVAL").map(adapter::role)).containsOnly(RequestRole.WRITES);
     }
 
     @Test

@@ -49,15 +49,13 @@ class RedisReferenceTest {
                 Jedis client = new Jedis(HostAndPort.from(redis.node(1).address()))) {
             for (String name : client.commandList()) {
                 List<?> facts = (List<?>) ((List<?>) client.sendCommand(Protocol.Command.COMMAND, "INFO", name)).get(0);
-                boolean hasKeys = !facts.get(3).equals(0L)
-                        || ((List<?>) facts.get(2))
-                                .stream()
-                                        .anyMatch(flag -> SafeEncoder.encode((byte[]) flag)
-                                                .equals("movablekeys"));
+                List<String> flags = ((List<?>) facts.get(2))
+                        .stream().map(flag -> SafeEncoder.encode((byte[]) flag)).toList();
+                boolean hasKeys = !facts.get(3).equals(0L) || flags.contains("movablekeys");
                 kinds.merge(
                         name.split("\\|", 2)[0].toUpperCase(Locale.ROOT),
-                        hasKeys ? "keys" : "none",
-                        (one, other) -> one.equals("keys") ? one : other);
+                        !hasKeys ? "none" : flags.contains("readonly") ? "reads" : "keys",
+                        (one, other) -> one.equals("keys") || other.equals("none") ? one : other);
             }
         }
         String expected = kinds.entrySet().stream().map(entry -> entry + "\n").collect(Collectors.joining());

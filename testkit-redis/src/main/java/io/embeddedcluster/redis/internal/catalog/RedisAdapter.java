@@ -35,12 +35,10 @@ final class RedisAdapter extends SystemAdapter {
     private static final Set<String> SUBSCRIBING = Vocabulary.words("subscribe psubscribe ssubscribe");
     private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
     private static final Set<String> RECEIVING = Vocabulary.words(
-            "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX BZPOPMIN BZPOPMAX");
+            "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX ZMPOP BZPOPMIN BZPOPMAX BZMPOP");
     private static final Set<String> IDEMPOTENT = Vocabulary.words(
             "SET SETEX PSETEX MSET HSET HMSET HDEL SADD SREM ZREM PFADD DEL UNLINK EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST XACK XDEL");
     private static final Set<String> REPLACING = Vocabulary.words("SET SETEX PSETEX MSET DEL UNLINK");
-    private static final Set<String> READING = Vocabulary.words(
-            "GET MGET EXISTS TTL PTTL TYPE STRLEN HGET HMGET HGETALL HEXISTS HLEN LINDEX LLEN LRANGE SCARD SISMEMBER SMEMBERS XLEN XPENDING XRANGE ZCARD ZRANGE ZRANGEBYSCORE ZSCORE");
 
     private static final Pattern ERROR_CODE = Pattern.compile("\\berror=\"([A-Z]+) ");
     private static final int MANY_ERRORS = 10;
@@ -102,7 +100,7 @@ final class RedisAdapter extends SystemAdapter {
         if (api.equals(EdgeRequest.MESSAGE)) {
             return RequestRole.CONFIRMS;
         }
-        if (READING.contains(api)) {
+        if (CommandNames.onlyReads(api)) {
             return RequestRole.READS;
         }
         if (api.equals("RESTORE-ASKING")) {

@@ -11,8 +11,9 @@ import java.util.Set;
 public final class CommandNames {
 
     private static final String WITH_KEYS = "keys";
+    private static final String READS_KEYS = "reads";
 
-    /** For each name, whether its requests can name keys. */
+    /** For each name, whether its requests can name keys, and whether they only read these keys. */
     private static final Properties KINDS = read();
 
     private CommandNames() {}
@@ -34,6 +35,11 @@ public final class CommandNames {
 
     /** {@return whether a command or one of its subcommands can name a key} */
     public static boolean hasKeys(String name) {
-        return WITH_KEYS.equals(KINDS.getProperty(name));
+        return WITH_KEYS.equals(KINDS.getProperty(name)) || onlyReads(name);
+    }
+
+    /** {@return whether a command can name keys, and has the flag {@code readonly}} */
+    public static boolean onlyReads(String name) {
+        return READS_KEYS.equals(KINDS.getProperty(name));
     }
 }
