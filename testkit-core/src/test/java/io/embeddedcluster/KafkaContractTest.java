@@ -19,6 +19,11 @@ import org.junit.jupiter.api.Tag;
 class KafkaContractTest extends SystemContract<Cluster> {
 
     @Override
+    protected boolean appendsToQueue() {
+        return false;
+    }
+
+    @Override
     protected Cluster start() {
         return Cluster.builder()
                 .brokers(3)

@@ -17,6 +17,11 @@ class RedisContractTest extends SystemContract<RedisCluster> {
     private static final int PATIENCE_MILLIS = 500;
 
     @Override
+    protected boolean appendsToQueue() {
+        return false;
+    }
+
+    @Override
     protected RedisCluster start() {
         return RedisCluster.builder()
                 .singleServer()

@@ -90,6 +90,11 @@ public abstract class SystemContract<C extends RunningCluster> {
         return true;
     }
 
+    /** {@return whether the client appends its values to a queue with a {@link MessageHistory}} */
+    protected boolean appendsToQueue() {
+        return true;
+    }
+
     @Test
     final void eachKindOfAScheduleActsOrIsRefusedAndEachEventCanBeAwaited() {
         try (C cluster = start();
@@ -190,11 +195,9 @@ public abstract class SystemContract<C extends RunningCluster> {
     @Test
     @Tag("comparison")
     final void pageOfARunCanFollowAMessage() {
+        assumeTrue(appendsToQueue(), "this client uses no queue");
         try (C cluster = start();
                 Client client = connect(cluster)) {
-            assumeTrue(
-                    unlessRefused(cluster::history).orElse(null) instanceof MessageHistory,
-                    "this system has no history of queues");
             cluster.history().start();
 
             cluster.await().until("the cluster confirms a value", () -> client.append("coat"));

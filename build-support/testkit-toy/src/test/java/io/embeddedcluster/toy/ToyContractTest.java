@@ -12,6 +12,11 @@ import org.junit.jupiter.api.Tag;
 class ToyContractTest extends SystemContract<Toy> {
 
     @Override
+    protected boolean appendsToQueue() {
+        return false;
+    }
+
+    @Override
     protected Toy start() {
         return new Toy(0);
     }

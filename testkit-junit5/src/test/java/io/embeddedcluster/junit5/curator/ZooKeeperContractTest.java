@@ -25,6 +25,11 @@ class ZooKeeperContractTest extends SystemContract<Cluster> {
     private volatile ZooKeeper current;
 
     @Override
+    protected boolean appendsToQueue() {
+        return false;
+    }
+
+    @Override
     protected Cluster start() {
         return Cluster.builder().brokers(0).quorum(3).start();
     }
