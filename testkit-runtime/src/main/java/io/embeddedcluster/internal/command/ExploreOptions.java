@@ -161,7 +161,7 @@ final class ExploreOptions {
         }
         ProgramRuns runs = new ProgramRuns(systems, world -> new CommandTrial(world, test), out);
         ResultFiles files = ending -> Files.createDirectories(results)
-                .resolve(FileName.ofCommand(exploration.test()) + ending)
+                .resolve(FileName.ofWords(exploration.test()) + ending)
                 .toAbsolutePath();
         try (runs) {
             Explored explored = explore(exploration, runs, files, out);

@@ -75,7 +75,13 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
                         only(lacksReason, all.wrongEffects().stream()),
                         only(!hasWaited, failed.times().zombieEffect().stream()),
                         only(lacksStory, oddMessage().stream()),
-                        only(lacksStory && hasWaited, ofInstance.flatMap(usual::otherSuccessor).stream()),
+                        only(
+                                lacksStory
+                                        && hasWaited
+                                        && firstHit()
+                                                .filter(Hit::withholdsAnswerToWrite)
+                                                .isPresent(),
+                                ofInstance.flatMap(usual::otherSuccessor).stream()),
                         only(hasWaited, all.backlogs().stream()),
                         only(lacksReason, all.otherNumbers(kindsOfHits()).stream()))
                 .flatMap(some -> some);

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.explore.cause.ToldFailure;
 import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.Hit;
@@ -26,18 +27,16 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
      * @param when as in {@link Showing}
      */
     AssertionError report(Result result, String when) {
-        String[] parts =
-                anomaly().map(story -> story.split(": ", 2)).orElse(new String[] {consequence(failed.exception())});
+        ToldFailure told = anomaly()
+                .map(ToldFailure::of)
+                .orElseGet(() -> ToldFailure.withoutReason(consequence(failed.exception())));
         String times = result == Result.DEADLINE
                 ? "The test failed " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
                         + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
                 : "";
         CauseLine cause = new CauseLine(
-                failed,
-                Stream.of(parts).skip(1).findFirst().map(reason -> reason.replaceFirst("\\.$", "")),
-                deaths.stream().map(Find::firstSentence).toList(),
-                words(failed.exception()));
-        String lines = parts[0].replaceFirst("\\.$", "") + ". " + times + "Found in " + when + place() + ".\nFault: "
+                failed, told.reason(), deaths.stream().map(Find::firstSentence).toList(), words(failed.exception()));
+        String lines = told.consequence() + ". " + times + "Found in " + when + place() + ".\nFault: "
                 + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
                 + cause.text() + ".";
         AssertionError report = new AssertionError(

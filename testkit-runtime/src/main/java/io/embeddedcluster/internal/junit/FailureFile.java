@@ -87,7 +87,7 @@ public final class FailureFile {
 
     /** All nested runs of a test have its id, so the name of the run keeps the files of two finds apart. */
     private static String nameOfRun(ExtensionContext test) {
-        Optional<String> run = NestedRun.of(test).map(nested -> "." + FileName.ofCommand(nested.name()));
+        Optional<String> run = NestedRun.of(test).map(nested -> "." + FileName.ofWords(nested.name()));
         return FileName.ofTest(name(test) + run.orElse(""));
     }
 

@@ -11,7 +11,7 @@ public final class FileName {
     /** File systems allow 255 characters, including the ending. */
     private static final int MOST_CHARS = 200;
 
-    private static final int MOST_CHARS_OF_A_COMMAND = 60;
+    private static final int MOST_CHARS_OF_WORDS = 60;
 
     private FileName() {}
 
@@ -22,8 +22,8 @@ public final class FileName {
     }
 
     /** {@return the name for the files of a command or of a run; a shell needs no quotes for it} */
-    public static String ofCommand(String command) {
-        return withHash(command.replaceAll("\\W+", "-"), MOST_CHARS_OF_A_COMMAND, command);
+    public static String ofWords(String words) {
+        return withHash(words.replaceAll("\\W+", "-"), MOST_CHARS_OF_WORDS, words);
     }
 
     private static String withHash(String safe, int mostChars, String original) {

@@ -55,8 +55,8 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
         }
         return open == null || inside == null
                 ? Optional.empty()
-                : Optional.of("Before the fault, " + inside.words() + " came while the " + open.words() + " of " + actor
-                        + " was not committed");
+                : Optional.of("Before the fault, " + inside.words() + " came while " + actor + " had not committed "
+                        + open.words());
     }
 
     /**
@@ -70,7 +70,7 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
                 .filter(step -> step.role() == RequestRole.CONFIRMS)
                 .findFirst()
                 .map(step -> "After the fault, " + step.words() + " came before a server had handled any further "
-                        + request + " of " + actor);
+                        + request + " from " + actor);
     }
 
     /** {@return that the actor still gets messages, but writes no more} The last message can need no write. */

@@ -84,7 +84,7 @@ public record UsualSteps(Map<String, Set<String>> successors, Map<String, Intege
         Step next = ofInstance.after().get(0);
         return Optional.ofNullable(successors.get(last.kind()))
                 .filter(usual -> usual.size() == 1 && !usual.contains(next.kind()))
-                .map(usual -> "after " + last.words() + ", " + ofInstance.actor() + " went on with " + next.words()
-                        + " instead of " + usual.iterator().next());
+                .map(usual -> "after " + last.words() + ", the next handled step of " + ofInstance.actor() + " was "
+                        + next.words() + " instead of " + usual.iterator().next());
     }
 }

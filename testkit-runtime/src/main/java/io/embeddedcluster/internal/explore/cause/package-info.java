@@ -1,5 +1,5 @@
 /**
- * The sentences of a cause that follow one message or the order of steps. Each sentence states what a run has recorded, and no sentence changes a verdict.
+ * The parts of a cause: the reason of a check, the way of one message, and the order of steps. Each sentence states what a run has recorded, and no sentence changes a verdict.
  * Threading: all types are immutable.
  */
 @NullMarked

@@ -25,7 +25,7 @@ class StepsAroundFaultTest {
     @Test
     void stepInAnotherSystemIsNamedOnlyWhileTheTransactionIsOpen() {
         assertThat(around(3, "INSERT", "FETCH", "SEND", "UPDATE", "COMMIT").stepInOpenTransaction())
-                .hasValue("Before the fault, SEND came while the INSERT of shop was not committed");
+                .hasValue("Before the fault, SEND came while shop had not committed INSERT");
         assertThat(around(3, "INSERT", "SEND", "COMMIT", "INSERT").stepInOpenTransaction())
                 .isEmpty();
         assertThat(around(2, "INSERT", "COMMIT", "SEND").stepInOpenTransaction())
@@ -35,7 +35,7 @@ class StepsAroundFaultTest {
     @Test
     void confirmationIsNamedOnlyIfItComesBeforeTheRepeatedWrite() {
         assertThat(around(0, "FETCH", "ACK", "SET").confirmationBefore("SET"))
-                .hasValue("After the fault, ACK came before a server had handled any further SET of shop");
+                .hasValue("After the fault, ACK came before a server had handled any further SET from shop");
         assertThat(around(0, "ACK", "SET", "ACK").confirmationBefore("SET")).isEmpty();
     }
 

@@ -31,7 +31,7 @@ class UsualStepsTest {
         UsualSteps fixed = usual("a:CLAIM", "b:CLAIM", "a:SEND", "b:SEND");
 
         assertThat(fixed.otherSuccessor(around(0, "CLAIM", "CLAIM")))
-                .hasValue("after CLAIM, shop went on with CLAIM instead of SEND");
+                .hasValue("after CLAIM, the next handled step of shop was CLAIM instead of SEND");
         assertThat(fixed.otherSuccessor(around(0, "CLAIM", "SEND"))).isEmpty();
         assertThat(fixed.and(usual("CLAIM", "SET")).otherSuccessor(around(0, "CLAIM", "CLAIM")))
                 .isEmpty();
