@@ -33,13 +33,13 @@ final class Highlights {
                     "a suite of ten classes with `@EmbeddedKafka`",
                     "ten test classes with @EmbeddedKafka",
                     Peer.SPRING),
-            new Choice("an exploration of a service, with all its cases", "all cases of a service", Peer.TESTKIT),
+            new Choice("an exploration of a service, with all its faults", "all cases of a service", Peer.TESTKIT),
             Choice.of("Kafka", "JVM start to first consumed record", Peer.KAFKA),
             new Choice(
                     "Kafka: death of a leader to next acknowledgement",
                     "kill to next acknowledged record, sent each 10 ms",
                     Peer.KAFKA_SHORT),
-            Choice.of("Kafka", "close", Peer.PROCESSES));
+            new Choice("Kafka: stop of the cluster", "close", Peer.PROCESSES));
 
     private static final List<Choice> FURTHER = List.of(
             Choice.of("Kafka", "start, the second in a JVM", Peer.KAFKA),

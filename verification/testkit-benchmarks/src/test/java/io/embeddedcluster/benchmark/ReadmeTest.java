@@ -35,7 +35,7 @@ class ReadmeTest {
                 .contains("Artemis alone", "ActiveMQ Classic alone")
                 .isSubstringOf(page);
         assertThat(Highlights.first(page))
-                .containsSubsequence("a suite", "an exploration", "Kafka: close", "in processes")
+                .containsSubsequence("a suite", "an exploration", "Kafka: stop", "in processes")
                 .isSubstringOf(Files.readString(Path.of("../../README.md")));
     }
 
