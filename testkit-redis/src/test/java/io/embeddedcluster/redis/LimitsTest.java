@@ -98,7 +98,8 @@ class LimitsTest {
                     .containsExactlyInAnyOrder("evicted-key", "evicted-key", "lost-message");
             assertThat(redis.history().findings())
                     .map(Finding::story)
-                    .contains("redis-1 evicted the string lock:1 by the policy volatile-lru, before its expiry");
+                    .contains("redis-1 evicted the string lock:1 by the policy volatile-lru, before its expiry")
+                    .anyMatch(story -> story.contains("as the maxmemory-policy allkeys-lru allows"));
         }
     }
 

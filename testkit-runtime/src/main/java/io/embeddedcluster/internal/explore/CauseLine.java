@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.cause.StepsAroundFault;
 import io.embeddedcluster.internal.explore.cause.UsualSteps;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Step;
+import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.world.Instance;
 import java.util.Comparator;
 import java.util.List;
@@ -67,6 +68,7 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
                         deaths.stream().limit(1),
                         only(lacksReason, findings()),
                         firstRefusal().stream(),
+                        silentStart().stream(),
                         only(hasWaited, all.newFacts().stream()),
                         only(lacksStory && hasWaited, ofInstance.flatMap(StepsAroundFault::endOfWrites).stream()),
                         only(!hasWaited, usual.secondWriter(steps(any -> true)).stream()),
@@ -94,15 +96,37 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
     /** {@return an order of steps that has let the fault do harm} */
     private Optional<String> order(Hit hit) {
         String kind = hit.steps().get(0);
+        List<Step> later = steps(step -> step.nanos() - hit.nanos() > 0);
+        String instance = hit.occurrence().instance().map(Instance::name).orElse("");
         if (hit.isOnlyOvertaken()) {
-            return Overtaking.story(
-                    steps(step -> step.nanos() - hit.nanos() > 0),
-                    kind,
-                    hit.occurrence().instance().map(Instance::name).orElse(""));
+            return Overtaking.story(later, kind, instance);
         }
         StepsAroundFault around = ofInstance(hit).orElseGet(() -> ofApplication(hit));
+        Optional<StepsAroundFault> ofUndoneWork = Optional.of(around).filter(any -> failed.hasWaited());
         return around.stepInOpenTransaction()
-                .or(() -> around.confirmationBefore(kind).filter(any -> failed.hasWaited() && hit.precedesWrite()));
+                .or(() -> ofInstance(hit)
+                        .flatMap(StepsAroundFault::lateCommit)
+                        .flatMap(commit -> Overtaking.story(later, commit.kind(), instance)))
+                .or(() -> ofUndoneWork.filter(any -> hit.precedesWrite()).flatMap(own -> own.confirmationBefore(kind)))
+                .or(() -> ofUndoneWork.flatMap(own -> own.markBeforeWork(write -> hasNewEmptyAnswer(write, hit))));
+    }
+
+    private boolean hasNewEmptyAnswer(String write, Hit hit) {
+        String kind = StepLog.Form.EMPTY_ANSWER.kindOf(write);
+        return failed.differences().baselines().most(run -> run.atRest().count(kind)) == 0
+                && failed.times().log().kinds().stream()
+                        .anyMatch(known -> known.name().equals(kind) && known.cameAfter(hit.nanos()));
+    }
+
+    /** {@return that an instance has stayed away since a fault at its start} */
+    private Optional<String> silentStart() {
+        return firstHit()
+                .filter(Hit::isAtStart)
+                .flatMap(hit -> hit.occurrence()
+                        .instance()
+                        .map(Instance::name)
+                        .filter(name -> !failed.times().log().hasSeenSince(name, hit.nanos())))
+                .map(name -> "since the fault at its start, " + name + " has not come to any server to begin its work");
     }
 
     private Optional<Hit> firstHit() {

@@ -67,15 +67,22 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         String kind = example.kind();
         long count = work.count(kind);
         boolean isRequest = example.form() == Form.REQUEST;
-        String others = isRequest && work.count(Form.EMPTY_ANSWER.kindOf(example.moment())) > 0
-                ? ", apart from requests with an empty answer"
-                : "";
+        String others = isRequest ? exceptions(work, example) : "";
         if (count == 0) {
             return kind + (isRequest ? " was never handled" : " never came") + others;
         }
 
         String verb = isRequest ? " was handled " : " came ";
         return kind + verb + numbers(count, usual) + others;
+    }
+
+    /** A request with an empty answer is a kind of its own, and so is a statement that has failed. */
+    private static String exceptions(Work work, Work.Steps example) {
+        String others = work.steps().keySet().stream()
+                .filter(kind -> kind.startsWith(example.moment() + " with an "))
+                .map(kind -> kind.substring(example.moment().length()))
+                .collect(Collectors.joining(" or"));
+        return others.isEmpty() ? "" : ", apart from requests" + others;
     }
 
     private static String numbers(long count, long usual) {
@@ -89,7 +96,20 @@ record Differences(Baselines baselines, Work work, Traces traces) {
             return ofSteps(work, example, usual);
         }
         String kind = example.kind();
-        return kind + (work.count(kind) == 0 ? " never got data" : " got data " + numbers(work.count(kind), usual));
+        return kind
+                + (work.count(kind) == 0
+                        ? " never got data" + unread(kind)
+                        : " got data " + numbers(work.count(kind), usual));
+    }
+
+    private String unread(String kind) {
+        return work.messages().entrySet().stream()
+                .filter(place -> kind.endsWith(" of " + place.getKey())
+                        && place.getValue().storedCount() > 0)
+                .findFirst()
+                .map(place -> ", so no such request has read the "
+                        + messages(place.getValue().storedCount()) + " of " + place.getKey())
+                .orElse("");
     }
 
     private static String ofMessages(String name, long count, long usual) {

@@ -119,6 +119,9 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** The name of the instance or the id of the client behind each address; empty if the client has no name. */
     private final Map<String, Optional<String>> clients = new LinkedHashMap<>();
 
+    /** For each instance, when a server has last seen it prepare or do work. */
+    private final Map<String, Long> seenNanos = new LinkedHashMap<>();
+
     private final List<Effect> effects = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final StaleWrites staleWrites = new StaleWrites();
@@ -137,6 +140,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
         noteClient(occurrence);
+        noteInstance(occurrence);
         noteStep(occurrence);
         if (isStep(occurrence, occurrence.role())) {
             staleWrites.add(occurrence);
@@ -157,6 +161,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized void inVain(Occurrence request) {
+        noteInstance(request);
         staleWrites.add(request);
         request.stepNames().forEach(name -> add(name, Form.EMPTY_ANSWER, request, false));
     }
@@ -178,6 +183,17 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         if (isStep(occurrence, role) && role != RequestRole.READS && steps.size() < MOST_STEPS) {
             steps.add(Step.now(occurrence, role));
         }
+    }
+
+    private void noteInstance(Occurrence occurrence) {
+        if (occurrence.hasNode() && occurrence.role() != RequestRole.IDLES) {
+            occurrence.instance().ifPresent(instance -> seenNanos.put(instance.name(), System.nanoTime()));
+        }
+    }
+
+    /** {@return whether a server has seen an instance prepare or do work after a time of {@link System#nanoTime}} */
+    public synchronized boolean hasSeenSince(String instance, long nanos) {
+        return seenNanos.getOrDefault(instance, nanos) - nanos > 0;
     }
 
     private void noteClient(Occurrence occurrence) {

@@ -105,20 +105,38 @@ final class QueueTrace {
     }
 
     /**
-     * Names the queue that has got an equal message after the first step of a message, as the end of its fate. A dead letter can have more fields.
+     * Follows a message into the queue that has got an equal message after its first step, as the end of its fate. A dead letter can have more fields.
      *
      * @param all the events of all queues
      */
     String forward(QueueEvent send, List<QueueEvent> all) {
         long stepMicros = laterSteps(send).mapToLong(QueueEvent::micros).min().orElse(Long.MAX_VALUE);
-        return all.stream()
-                .filter(other -> other.kind() == Kind.SENT && !other.queue().equals(queue))
+        return equalSends(send, all)
+                .filter(other -> !other.queue().equals(queue))
                 .filter(other -> other.micros() > (other.group().equals(QueueEvent.MOVED) ? send.micros() : stepMicros))
-                .filter(other ->
-                        other.fields().entrySet().containsAll(send.fields().entrySet()))
                 .reduce((earlier, later) -> later)
-                .map(other -> "; an equal message also came into " + other.queue())
+                .map(other -> "; an equal message also came into " + other.queue() + laterFate(send, other, all))
                 .orElse("");
+    }
+
+    private static Stream<QueueEvent> equalSends(QueueEvent send, List<QueueEvent> all) {
+        return all.stream()
+                .filter(other -> other.kind() == Kind.SENT
+                        && other.fields().entrySet().containsAll(send.fields().entrySet()));
+    }
+
+    /** {@return what has become of the copy of a message in another queue; empty if nothing has} */
+    private static String laterFate(QueueEvent send, QueueEvent copy, List<QueueEvent> all) {
+        List<QueueEvent> events =
+                all.stream().filter(event -> event.queue().equals(copy.queue())).toList();
+        QueueTrace other = new QueueTrace(copy.queue(), events, Optional.empty(), 0);
+        if (other.laterSteps(copy).findAny().isEmpty()) {
+            return "";
+        }
+        boolean isDeadEnd = copy.group().equals(QueueEvent.MOVED)
+                && other.laterSteps(copy).anyMatch(step -> step.kind() == Kind.REMOVED)
+                && equalSends(send, all).noneMatch(later -> later.micros() > copy.micros());
+        return "; " + other.fate(copy) + (isDeadEnd ? ", and no queue has got it since" : "");
     }
 
     private String step(QueueEvent event) {

@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.moment.StepLog.Form;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,34 @@ class DifferencesTest {
 
     private static Work stored(int count) {
         return new Work(Map.of(), Map.of("topic orders", new MessageCounts(count, 0)));
+    }
+
+    private static Work.Steps steps(String moment, RequestRole role, int count) {
+        return new Work.Steps(moment, Form.REQUEST, count, role, true, true);
+    }
+
+    @Test
+    void countOfAStatementSaysThatItLacksTheFailedStatements() {
+        Work usual = new Work(Map.of("INSERT", steps("INSERT", RequestRole.WRITES, 10)), Map.of());
+        Work failed = new Work(
+                Map.of(
+                        "INSERT", steps("INSERT", RequestRole.WRITES, 5),
+                        "INSERT with an error", steps("INSERT with an error", RequestRole.WRITES, 99)),
+                Map.of());
+
+        assertThat(numbers(usual, failed, Map.of()))
+                .containsExactly("INSERT was handled only 5 times instead of 10, apart from requests with an error");
+    }
+
+    @Test
+    void topicThatNoFetchHasReadIsNamedWithItsMessages() {
+        String fetch = "FETCH of topic orders";
+        Work usual = new Work(
+                Map.of(fetch, steps(fetch, RequestRole.RECEIVES, 1)), stored(10).messages());
+
+        assertThat(numbers(usual, stored(10), Map.of()))
+                .containsExactly(
+                        fetch + " never got data, so no such request has read the 10 messages of topic orders");
     }
 
     @Test

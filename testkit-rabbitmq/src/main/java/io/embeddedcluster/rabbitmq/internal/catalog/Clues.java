@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /** Looks in the history and in the queues for what has become of the messages. Threading: any thread but an event loop. */
 record Clues(RabbitEngine engine) {
 
+    /** A loop goes on after the failure, so its count would not fit the other counts of a cause. */
+    private static final int MANY_REJECTIONS = 100;
+
     private static final int MOST_FACTS = 3;
     private static final Pattern BODY_AND_RESULT = Pattern.compile(
             " body=(.*?)(?: (nack|refused-without-confirms)| queues=\\d+| rolled-back)?$", Pattern.DOTALL);
@@ -97,7 +100,9 @@ record Clues(RabbitEngine engine) {
                 .entrySet()
                 .stream()
                 .map(kind -> "consumers have rejected messages of " + kind.getKey() + " "
-                        + EqualMessages.times(kind.getValue()));
+                        + (kind.getValue() < MANY_REJECTIONS
+                                ? EqualMessages.times(kind.getValue())
+                                : "again and again"));
     }
 
     private Stream<String> unacknowledged() {

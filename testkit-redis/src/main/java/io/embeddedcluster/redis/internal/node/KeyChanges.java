@@ -51,7 +51,7 @@ record KeyChanges(RedisServer server, int database) implements KeyspaceListener 
     @Override
     public void evicted(Bytes key) {
         server.statistics.add(Statistics.Counter.EVICTED_KEYS, 1);
-        server.queues.evicted(database, key);
+        server.queues.evicted(database, key, server.memory.policy());
         deleted(Call.command("DEL", key), "evicted");
         server.effects.endGroup();
     }

@@ -121,7 +121,7 @@ final class MemoryLimit {
         }
     }
 
-    private String policy() {
+    String policy() {
         return settings.text("maxmemory-policy");
     }
 

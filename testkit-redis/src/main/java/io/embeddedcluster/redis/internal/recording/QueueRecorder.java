@@ -55,9 +55,10 @@ public final class QueueRecorder {
     }
 
     /** The server has evicted a key. No client has asked for this, so the jobs of a queue count as lost. */
-    public void evicted(int database, Bytes key) {
-        addOfWholeQueue(
-                database, key, QueueEvent.Kind.VANISHED, Map.of(QueueEvent.REASON, "Redis has evicted the queue"));
+    public void evicted(int database, Bytes key, String policy) {
+        String reason = "Redis has evicted the queue, as the maxmemory-policy " + policy + " allows"
+                + (policy.startsWith("volatile") ? " because a client has given this key an expiry" : "");
+        addOfWholeQueue(database, key, QueueEvent.Kind.VANISHED, Map.of(QueueEvent.REASON, reason));
     }
 
     private void addOfWholeQueue(int database, Bytes key, QueueEvent.Kind kind, Map<String, String> fields) {

@@ -4,7 +4,7 @@ import io.embeddedcluster.internal.moment.Step;
 import java.util.List;
 import java.util.Optional;
 
-/** Names the writes that have overtaken a late request. */
+/** Names the writes that have overtaken a late request or a late commit. */
 public final class Overtaking {
 
     private static final int MOST_WRITES = 4;
@@ -15,7 +15,7 @@ public final class Overtaking {
      * Returns a sentence without its full stop; empty if no lasting write has come first, or if no server has handled the request.
      *
      * @param after the steps of all clients since the fault, oldest first
-     * @param kind of the late request
+     * @param kind of the request or commit
      * @param instance that has sent it; empty if its client belongs to no instance
      */
     public static Optional<String> story(List<Step> after, String kind, String instance) {
@@ -30,6 +30,7 @@ public final class Overtaking {
                 .toList();
         return writes.isEmpty() || earlier.size() == after.size()
                 ? Optional.empty()
-                : Optional.of("These writes overtook the late request: " + String.join(", then ", writes));
+                : Optional.of("These writes came between the fault and the next " + kind
+                        + (instance.isEmpty() ? "" : " by " + instance) + ": " + String.join(", then ", writes));
     }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -39,24 +40,51 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
                 + (hasStoppedToReceive ? "; no further message went to " + actor : ""));
     }
 
-    /** {@return a step in another system that came between a write and its commit, if the fault has come before the commit} */
-    public Optional<String> stepInOpenTransaction() {
-        Step open = null;
-        Step inside = null;
-        for (Step step : before) {
-            if (open == null) {
-                open = step.awaitsCommit() ? step : null;
-            } else if (!step.system().equals(open.system())) {
-                inside = inside == null && !step.isReceipt() ? step : inside;
-            } else if (!step.awaitsCommit()) {
-                open = null;
-                inside = null;
+    /** {@return the steps before the fault from the first write on that waits for its commit; empty without such a write} */
+    private List<Step> sinceOpenWrite() {
+        int first = before.size();
+        for (int index = 0; index < before.size(); index++) {
+            Step step = before.get(index);
+            if (first == before.size()) {
+                first = step.awaitsCommit() ? index : first;
+            } else if (step.system().equals(before.get(first).system()) && !step.awaitsCommit()) {
+                first = before.size();
             }
         }
-        return open == null || inside == null
-                ? Optional.empty()
-                : Optional.of("Before the fault, " + inside.words() + " came while " + actor + " had not committed "
-                        + open.words());
+        return before.subList(first, before.size());
+    }
+
+    /** {@return a step in another system that came between a write and its commit, if the fault has come before the commit} */
+    public Optional<String> stepInOpenTransaction() {
+        List<Step> open = sinceOpenWrite();
+        return open.stream()
+                .filter(step -> !step.system().equals(open.get(0).system()) && !step.isReceipt())
+                .findFirst()
+                .map(step -> "Before the fault, " + step.words() + " came while " + actor + " had not committed "
+                        + open.get(0).words());
+    }
+
+    /** {@return the commit of a transaction that was open at the fault, if it is the next step of the actor in this system} */
+    public Optional<Step> lateCommit() {
+        return sinceOpenWrite().stream()
+                .findFirst()
+                .flatMap(write -> after.stream()
+                        .filter(step -> step.system().equals(write.system()))
+                        .findFirst())
+                .filter(step -> !step.awaitsCommit());
+    }
+
+    /**
+     * Returns the last write before the fault that can stand in the way of its own repetition, as a mark or a lock does.
+     *
+     * @param hasHadEmptyAnswer tests whether a kind of write has had an empty answer after the fault, and never without faults
+     */
+    public Optional<String> markBeforeWork(Predicate<String> hasHadEmptyAnswer) {
+        return reversed(before).stream()
+                .filter(step -> step.isWrite() && hasHadEmptyAnswer.test(step.kind()))
+                .findFirst()
+                .map(step -> "Before the fault, " + actor + " had already made " + step.words()
+                        + "; after it, a write of this kind had an empty answer");
     }
 
     /**

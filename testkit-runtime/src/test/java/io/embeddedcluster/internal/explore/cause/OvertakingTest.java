@@ -9,7 +9,7 @@ class OvertakingTest {
     @Test
     void lastingWritesBeforeTheLateRequestAreNamed() {
         assertThat(Overtaking.story(Steps.of("b:INSERT", "b:COMMIT", "c:SEND", "a:COMMIT", "c:SET"), "COMMIT", "a"))
-                .hasValue("These writes overtook the late request: COMMIT by b, then SEND by c");
+                .hasValue("These writes came between the fault and the next COMMIT by a: COMMIT by b, then SEND by c");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.cause;
 import static io.embeddedcluster.internal.explore.cause.Steps.around;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.moment.Step;
 import org.junit.jupiter.api.Test;
 
 class StepsAroundFaultTest {
@@ -30,6 +31,23 @@ class StepsAroundFaultTest {
                 .isEmpty();
         assertThat(around(2, "INSERT", "COMMIT", "SEND").stepInOpenTransaction())
                 .isEmpty();
+    }
+
+    @Test
+    void onlyATransactionThatOutlivesTheFaultHasALateCommit() {
+        assertThat(around(0, "INSERT", "FETCH", "COMMIT").lateCommit())
+                .map(Step::kind)
+                .hasValue("COMMIT");
+        assertThat(around(0, "INSERT", "INSERT", "COMMIT").lateCommit()).isEmpty();
+        assertThat(around(1, "INSERT", "COMMIT", "COMMIT").lateCommit()).isEmpty();
+    }
+
+    @Test
+    void markIsNamedOnlyIfItCameBeforeTheFault() {
+        assertThat(around(1, "SET", "SEND").markBeforeWork("SET"::equals))
+                .hasValue(
+                        "Before the fault, shop had already made SET; after it, a write of this kind had an empty answer");
+        assertThat(around(0, "SEND", "SET").markBeforeWork("SET"::equals)).isEmpty();
     }
 
     @Test
