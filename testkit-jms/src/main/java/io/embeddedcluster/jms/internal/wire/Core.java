@@ -10,7 +10,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Artemis's own protocol. Each session has a channel, on which the broker answers in the order of the requests. */
+/**
+ * Artemis's own protocol. Each session has a channel, on which the broker answers in the order of the requests.
+ *
+ * @spec https://github.com/apache/activemq-artemis/blob/main/artemis-core-client/src/main/java/org/apache/activemq/artemis/core/protocol/core/impl/PacketImpl.java the header and the types of packets
+ */
 final class Core implements Protocol {
 
     static final String GREETING = "ARTEMIS";

@@ -5,7 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 
-/** Reads the fields of one packet of Artemis's protocol CORE, in their order. */
+/**
+ * Reads the fields of one packet of Artemis's protocol CORE, in their order.
+ *
+ * @spec https://github.com/apache/activemq-artemis/blob/main/artemis-core-client/src/main/java/org/apache/activemq/artemis/core/protocol/core/impl/PacketImpl.java the header and the types of packets
+ */
 final class CorePacket {
 
     /** The size, the type and the channel. */

@@ -13,7 +13,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** Finds the messages that a consumer group does not get, although it reads their topic. Threading: under the lock of the ledger. */
+/**
+ * Finds the messages that a consumer group does not get, although it reads their topic. Threading: under the lock of the ledger.
+ *
+ * @spec https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/en/Design_Filter.md Message Filter
+ * @spec https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/en/Design_LoadBlancing.md Load Balancing
+ */
 final class Skips {
 
     /**

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 /**
  * Reads an SQL filter, such as {@code price > 10 AND TAGS IN ('paid')}. As in RocketMQ, {@code NOT} binds more tightly than a comparison, and the
  * text after a complete condition does not count. So {@code name LIKE 'a%'} is valid, and matches nothing.
+ *
+ * @spec https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/en/Design_Filter.md Message Filter: SQL92 filtering
  */
 public final class SqlParser {
     private static final int MOST_TERMS = 500;

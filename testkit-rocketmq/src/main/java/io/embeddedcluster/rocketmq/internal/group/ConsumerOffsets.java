@@ -14,7 +14,11 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The committed offsets of consumer groups. They reach the disk only from time to time, so a crash takes them back. */
+/**
+ * The committed offsets of consumer groups. They reach the disk only from time to time, so a crash takes them back.
+ *
+ * @spec https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/BrokerController.java flushConsumerOffsetInterval
+ */
 public final class ConsumerOffsets implements Copied {
 
     private final Broker broker;

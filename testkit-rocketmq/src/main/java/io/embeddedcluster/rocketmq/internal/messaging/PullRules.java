@@ -11,7 +11,11 @@ import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.RequestException;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 
-/** Decides whether a group may pull, and with which filter. Each method throws {@link RequestException} to refuse the pull. */
+/**
+ * Decides whether a group may pull, and with which filter. Each method throws {@link RequestException} to refuse the pull.
+ *
+ * @spec https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/en/Design_Filter.md Message Filter
+ */
 record PullRules(Broker broker, Groups groups, Exchange exchange, String group) {
 
     private static final int HAS_SUBSCRIPTION = 4;

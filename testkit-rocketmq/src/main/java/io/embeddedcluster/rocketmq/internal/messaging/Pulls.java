@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Serves pulls. A pull at the end of its queue waits for the next message, if the consumer allows it. */
+/**
+ * Serves pulls. A pull at the end of its queue waits for the next message, if the consumer allows it.
+ *
+ * @spec https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/longpolling/PullRequestHoldService.java how a pull waits
+ */
 final class Pulls {
 
     private static final int COMMITS_OFFSET = 1;
