@@ -1,6 +1,5 @@
 package io.embeddedcluster.examples.first;
 
-// tag::readme[]
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.embeddedcluster.Cluster;
@@ -10,6 +9,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
+// tag::readme[]
 @EmbeddedCluster(brokers = 3, quorum = 3, topics = @Topic(name = "orders", replicationFactor = 3))
 class FirstTest {
 

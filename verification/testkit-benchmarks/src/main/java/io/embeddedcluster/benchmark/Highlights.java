@@ -34,19 +34,23 @@ final class Highlights {
                     "ten test classes with @EmbeddedKafka",
                     Peer.SPRING),
             new Choice("an exploration of a service, with all its faults", "all cases of a service", Peer.TESTKIT),
+            new Choice(
+                    "the same for a Spring test with a database",
+                    "all cases of a Spring test with a database",
+                    Peer.TESTKIT),
             Choice.of("Kafka", "JVM start to first consumed record", Peer.KAFKA),
             new Choice(
                     "Kafka: death of a leader to next acknowledgement",
                     "kill to next acknowledged record, sent each 10 ms",
-                    Peer.KAFKA_SHORT),
-            new Choice("Kafka: stop of the cluster", "close", Peer.PROCESSES));
+                    Peer.KAFKA_SHORT));
 
     private static final List<Choice> FURTHER = List.of(
+            new Choice("Kafka: stop of the cluster", "close", Peer.PROCESSES),
             Choice.of("Kafka", "start, the second in a JVM", Peer.KAFKA),
             Choice.of("Kafka", "produced records of 100 B", Peer.KAFKA),
             Choice.of("ZooKeeper", "JVM start to first created znode", Peer.CURATOR),
             Choice.of("Redis Cluster", "JVM start to first SET", Peer.REDIS_PROCESSES),
-            Choice.of("one Redis server", "JVM start to first SET", Peer.JEDIS_MOCK),
+            Choice.of("one Redis server", "JVM start to first SET", Peer.REDIS_PROCESS),
             Choice.of("RabbitMQ", "JVM start to first confirm", Peer.RABBIT_PROCESSES),
             Choice.of("Artemis", "JVM start to a serving broker", Peer.ARTEMIS_ALONE),
             Choice.of("ActiveMQ Classic", "JVM start to a serving broker", Peer.CLASSIC_ALONE),

@@ -33,9 +33,10 @@ class ReadmeTest {
 
         assertThat(Highlights.all(page))
                 .contains("Artemis alone", "ActiveMQ Classic alone")
+                .containsPattern("Kafka: stop.*in processes")
                 .isSubstringOf(page);
         assertThat(Highlights.first(page))
-                .containsSubsequence("a suite", "an exploration", "Kafka: stop", "in processes")
+                .containsSubsequence("a suite", "an exploration", "a Spring test", "Kafka")
                 .isSubstringOf(Files.readString(Path.of("../../README.md")));
     }
 
