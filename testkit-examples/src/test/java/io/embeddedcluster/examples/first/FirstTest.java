@@ -9,7 +9,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
-// tag::readme[]
+// tag::first[]
 @EmbeddedCluster(brokers = 3, quorum = 3, topics = @Topic(name = "orders", replicationFactor = 3))
 class FirstTest {
 
@@ -23,4 +23,4 @@ class FirstTest {
         assertEquals(2, cluster.records("orders").size());
     }
 }
-// end::readme[]
+// end::first[]

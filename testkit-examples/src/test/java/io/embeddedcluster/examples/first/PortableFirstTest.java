@@ -2,6 +2,6 @@ package io.embeddedcluster.examples.first;
 
 import org.junit.jupiter.api.Tag;
 
-/** Gives the README's test a tag that the README must not show. */
+/** Gives the first test for Kafka a tag that its page must not show. */
 @Tag("portable")
 class PortableFirstTest extends FirstTest {}
