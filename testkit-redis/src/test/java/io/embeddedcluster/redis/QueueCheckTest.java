@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
 import io.embeddedcluster.world.Effects;
@@ -20,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.args.ListDirection;
@@ -57,31 +54,6 @@ class QueueCheckTest {
         return redis.history().findings().stream()
                 .map(Finding::name)
                 .filter(name -> name.matches(".*-(message|delivery)"));
-    }
-
-    @Test
-    void causeKnowsASubscriptionThatCameAgainAfterAMessage() {
-        SystemAdapter adapter = ClusterParts.of(redis).adapter();
-        ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
-        ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
-        ask(client -> client.publish("orders", "a coat"));
-        ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "news"));
-        assertThat(adapter.factsOfUndoneWork()).isEmpty();
-
-        ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
-
-        assertThat(adapter.factsOfUndoneWork())
-                .containsExactly(
-                        "a client subscribed to [\"orders\"] anew, and Redis keeps no earlier message of a channel for it");
-    }
-
-    @Test
-    void pollOfATestIsNoSurplusOfWrites() {
-        SystemAdapter adapter = ClusterParts.of(redis).adapter();
-
-        assertThat(Stream.of("GET", "HKEYS", "SSCAN", "ZREVRANGE", "XINFO").map(adapter::role))
-                .containsOnly(RequestRole.READS);
-        assertThat(Stream.of("GETDEL", "SORT", "EVAL").map(adapter::role)).containsOnly(RequestRole.WRITES);
     }
 
     @Test

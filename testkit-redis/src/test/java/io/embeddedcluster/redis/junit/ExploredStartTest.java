@@ -31,7 +31,10 @@ class ExploredStartTest {
     @Test
     void startThatSwallowsItsErrorIsFound() {
         assertThat(explore(SilentTestCase.class))
-                .contains(" 1 violation, ", "at(\"START by gate\").onCall(1).inject(\"outage\")");
+                .contains(
+                        " 1 violation, ",
+                        "at(\"START by gate\").onCall(1).inject(\"outage\")",
+                        "gate-1 has not come to any server");
     }
 
     @Test

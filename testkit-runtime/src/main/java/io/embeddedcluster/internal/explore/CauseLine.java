@@ -98,7 +98,8 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
         String kind = hit.steps().get(0);
         List<Step> later = steps(step -> step.nanos() - hit.nanos() > 0);
         String instance = hit.occurrence().instance().map(Instance::name).orElse("");
-        if (hit.isOnlyOvertaken()) {
+        if (hit.isOnlyOvertaken()
+                || (!failed.hasWaited() && failed.times().zombieEffect().isPresent())) {
             return Overtaking.story(later, kind, instance);
         }
         StepsAroundFault around = ofInstance(hit).orElseGet(() -> ofApplication(hit));
@@ -155,7 +156,8 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
 
     /** {@return some of the steps until the failure} */
     private List<Step> steps(Predicate<Step> isWanted) {
-        return failed.times().log().steps().stream()
+        List<Long> faultNanos = failed.times().hits().map(Hit::nanos).toList();
+        return Step.inOrder(failed.times().log().steps(), faultNanos).stream()
                 .filter(step -> step.nanos() - failed.times().nanos() <= 0)
                 .filter(isWanted)
                 .toList();

@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.cause.UsualWays;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
+import io.embeddedcluster.internal.moment.Step;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.worker.SkippedTime;
@@ -168,7 +169,7 @@ public final class QuietRun extends Run {
             new Rest(world.moments(), log).await(0);
         }
         Work atRest = Work.of(world, log, System.nanoTime());
-        UsualSteps steps = UsualSteps.of(log.steps());
+        UsualSteps steps = UsualSteps.of(Step.inOrder(log.steps(), List.of()));
         UsualWays ways = UsualWays.of(Traces.stories(world));
         Set<String> background = SkippedTime.hasAgent() && !title.isEmpty() ? background(world, log, atRest) : null;
         List<String> untriedLinks = world.links().stream()

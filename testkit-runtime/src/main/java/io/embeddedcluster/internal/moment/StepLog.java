@@ -122,6 +122,9 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** For each instance, when a server has last seen it prepare or do work. */
     private final Map<String, Long> seenNanos = new LinkedHashMap<>();
 
+    /** For each connection and each kind of request, when the last open request has arrived. */
+    private final Map<String, Long> arrivalNanos = new LinkedHashMap<>();
+
     private final List<Effect> effects = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final StaleWrites staleWrites = new StaleWrites();
@@ -160,6 +163,12 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     }
 
     @Override
+    public synchronized Optional<Verdict> besideWork(Occurrence occurrence) {
+        noteInstance(occurrence);
+        return Optional.empty();
+    }
+
+    @Override
     public synchronized void inVain(Occurrence request) {
         noteInstance(request);
         staleWrites.add(request);
@@ -180,8 +189,15 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     private void noteStep(Occurrence occurrence) {
         RequestRole role = Form.of(occurrence) == Form.MESSAGE ? RequestRole.DELIVERS : occurrence.role();
-        if (isStep(occurrence, role) && role != RequestRole.READS && steps.size() < MOST_STEPS) {
-            steps.add(Step.now(occurrence, role));
+        if (role == RequestRole.READS || steps.size() == MOST_STEPS) {
+            return;
+        }
+        String request =
+                occurrence.request().peer() + " " + occurrence.request().api();
+        if (isStep(occurrence, role)) {
+            steps.add(Step.now(occurrence, role, Optional.ofNullable(arrivalNanos.remove(request))));
+        } else if (occurrence.side() == FaultType.Side.BEFORE && arrivalNanos.size() < MOST_CLIENTS) {
+            arrivalNanos.put(request, System.nanoTime());
         }
     }
 
@@ -239,7 +255,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                 tally.lastNanos);
     }
 
-    /** {@return all steps, oldest first; empty if they are too many} */
+    /** {@return all steps, in the order of their ends; empty if they are too many} */
     public synchronized List<Step> steps() {
         return steps.size() < MOST_STEPS ? List.copyOf(steps) : List.of();
     }

@@ -153,7 +153,9 @@ final class QueueTrace {
             return queue + " gave it to " + consumer(event) + ", but the answer has not left the server";
         }
         return queue + " sent it to " + consumer(event)
-                + (event.kind() == Kind.TAKEN ? ", and needs no acknowledgement" : ", which has not acknowledged it");
+                + (event.kind() == Kind.TAKEN
+                        ? ", and needs no acknowledgement"
+                        : ", which has not acknowledged it, and no client has got it again");
     }
 
     static String consumer(QueueEvent event) {

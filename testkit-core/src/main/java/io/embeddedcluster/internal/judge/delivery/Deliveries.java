@@ -2,16 +2,20 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Call;
+import io.embeddedcluster.internal.judge.operation.Committed;
 import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Fetched;
 import io.embeddedcluster.internal.judge.operation.PartitionId;
 import io.embeddedcluster.internal.judge.operation.Produced;
+import io.embeddedcluster.internal.judge.operation.TransactionEnded;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,8 +74,33 @@ final class Deliveries {
         return possible.stream()
                 .flatMap(reader -> reader.repetition(record, firstMicros, micros, commits).stream())
                 .findFirst()
+                .map(again -> withAbort(again, record, firstMicros, micros))
                 .or(() -> sharers(record, micros).findFirst().map(group -> group.once(record, firstMicros, micros)))
                 .orElseGet(() -> fetchedOnce(record, fetches(record, micros).get(0), first));
+    }
+
+    /** Adds the abort of a transaction that was to commit offsets of the record's partition between two effects. */
+    private Reason withAbort(Reason again, InputRecord record, long firstMicros, long secondMicros) {
+        Predicate<Call> isBetween = call -> call.beginMicros() > firstMicros && call.beginMicros() < secondMicros;
+        Set<String> committers = evidence.all(Committed.class)
+                .filter(commit -> commit.isTransactional()
+                        && commit.partition().equals(record.log().partition())
+                        && isBetween.test(commit.call()))
+                .map(commit -> commit.call().client())
+                .collect(Collectors.toSet());
+        return evidence.all(TransactionEnded.class)
+                .filter(end -> !end.isCommit()
+                        && end.call().isOk()
+                        && isBetween.test(end.call())
+                        && committers.contains(end.call().client()))
+                .findFirst()
+                .map(abort -> new Reason(
+                        again.text() + "; the first effect came before "
+                                + abort.call().client() + " aborted its transaction " + Story.at(abort.call())
+                                + ", and an abort undoes no effect",
+                        again.group(),
+                        again.calls()))
+                .orElse(again);
     }
 
     private static Reason onlyInLog(List<InputRecord> records) {

@@ -52,6 +52,19 @@ class EffectCheckTest {
     }
 
     @Test
+    void aDoubledEffectNamesTheAbortOfItsOwnTransaction() {
+        Past past = orders("order-7").takeOver("a", 1, -1).fetch("a", 0, 1).ship("order-7");
+        past.endTransaction(false).fetch("a", 0, 1).ship("order-7");
+        only(past.findings(EXACTLY_ONCE)).doesNotContain("abort");
+
+        Past own = orders("order-7").takeOver("a", 1, -1).fetch("a", 0, 1).ship("order-7");
+        own.commit(own.ok("shop"), 1, Past.PRODUCER).endTransaction(false);
+        own.fetch("a", 0, 1).ship("order-7");
+
+        only(own.findings(EXACTLY_ONCE)).contains("the first effect came before shop aborted its transaction");
+    }
+
+    @Test
     void aDoubledEffectNamesTheRetryOfTheProducer() {
         Past past = orders("1").reconnect().write("1").fetch("a", 0, 2).ship("1");
         assertThat(past.findings(EXACTLY_ONCE)).isEmpty();

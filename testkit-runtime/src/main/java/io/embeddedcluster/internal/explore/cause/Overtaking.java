@@ -4,7 +4,7 @@ import io.embeddedcluster.internal.moment.Step;
 import java.util.List;
 import java.util.Optional;
 
-/** Names the writes that have overtaken a late request or a late commit. */
+/** Names the writes that have overtaken a late request, a late commit, or the effect of an instance that stood still. */
 public final class Overtaking {
 
     private static final int MOST_WRITES = 4;
@@ -15,7 +15,7 @@ public final class Overtaking {
      * Returns a sentence without its full stop; empty if no lasting write has come first, or if no server has handled the request.
      *
      * @param after the steps of all clients since the fault, oldest first
-     * @param kind of the request or commit
+     * @param kind of the request, commit or effect
      * @param instance that has sent it; empty if its client belongs to no instance
      */
     public static Optional<String> story(List<Step> after, String kind, String instance) {
@@ -24,7 +24,7 @@ public final class Overtaking {
                 .toList();
         List<String> writes = earlier.stream()
                 .filter(step -> step.isWrite() && !step.awaitsCommit())
-                .map(step -> step.words() + (step.instance().isEmpty() ? "" : " by " + step.instance()))
+                .map(Step::wordsWithInstance)
                 .distinct()
                 .limit(MOST_WRITES)
                 .toList();

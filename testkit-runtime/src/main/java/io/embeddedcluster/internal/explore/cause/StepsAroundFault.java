@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps of an application or an instance around a fault. The step that loses work can be the same as in a run without faults, such as a commit that
@@ -137,9 +138,16 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
         return copy;
     }
 
-    private static String words(List<Step> steps) {
+    private String words(List<Step> steps) {
+        boolean hasSeveralInstances = Stream.concat(before.stream(), after.stream())
+                        .map(Step::instance)
+                        .distinct()
+                        .count()
+                > 1;
         return steps.isEmpty()
                 ? "no write, delivery or effect was seen"
-                : steps.stream().map(Step::words).collect(Collectors.joining(", then "));
+                : steps.stream()
+                        .map(hasSeveralInstances ? Step::wordsWithInstance : Step::words)
+                        .collect(Collectors.joining(", then "));
     }
 }

@@ -34,6 +34,7 @@ final class Steps {
                 isOfDatabase && !kind.equals("COMMIT"),
                 "shop",
                 name.contains(":") ? name.substring(0, name.indexOf(':')) : "a",
+                nanos,
                 nanos);
     }
 

@@ -3,7 +3,9 @@ package io.embeddedcluster.internal.explore.cause;
 import static io.embeddedcluster.internal.explore.cause.Steps.around;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.Step;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StepsAroundFaultTest {
@@ -13,6 +15,21 @@ class StepsAroundFaultTest {
         assertThat(around(6, "FETCH", "ACK", "A", "B", "C", "D", "D").story())
                 .hasValue(
                         "Steps of shop before the fault: ACK, then B, then C, then D. After it: no write, delivery or effect was seen");
+    }
+
+    @Test
+    void stepsOfSeveralInstancesNameTheirInstance() {
+        assertThat(around(0, "a:SET", "b:SEND").story())
+                .hasValue("Steps of shop before the fault: SET by a. After it: SEND by b");
+    }
+
+    @Test
+    void requestCountsFromItsArrivalUnlessAFaultHasHeldIt() {
+        Step message = new Step("MESSAGE", "MESSAGE", RequestRole.DELIVERS, "", false, "", "", 3, 3);
+        Step ack = new Step("ACK", "ACK", RequestRole.CONFIRMS, "", false, "", "", 1, 4);
+
+        assertThat(Step.inOrder(List.of(message, ack), List.of(5L))).containsExactly(ack, message);
+        assertThat(Step.inOrder(List.of(message, ack), List.of(2L))).containsExactly(message, ack);
     }
 
     @Test
