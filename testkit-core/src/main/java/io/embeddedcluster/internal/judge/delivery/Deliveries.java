@@ -13,9 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,30 +72,30 @@ final class Deliveries {
         return possible.stream()
                 .flatMap(reader -> reader.repetition(record, firstMicros, micros, commits).stream())
                 .findFirst()
-                .map(again -> withAbort(again, record, firstMicros, micros))
+                .map(again -> withFailedTransaction(again, record, firstMicros, micros))
                 .or(() -> sharers(record, micros).findFirst().map(group -> group.once(record, firstMicros, micros)))
                 .orElseGet(() -> fetchedOnce(record, fetches(record, micros).get(0), first));
     }
 
-    /** Adds the abort of a transaction that was to commit offsets of the record's partition between two effects. */
-    private Reason withAbort(Reason again, InputRecord record, long firstMicros, long secondMicros) {
-        Predicate<Call> isBetween = call -> call.beginMicros() > firstMicros && call.beginMicros() < secondMicros;
-        Set<String> committers = evidence.all(Committed.class)
+    /** Adds a transaction that had the offset of the record between two effects, and that its producer has not asked to commit. */
+    private Reason withFailedTransaction(Reason again, InputRecord record, long firstMicros, long secondMicros) {
+        return evidence.all(Committed.class)
                 .filter(commit -> commit.isTransactional()
                         && commit.partition().equals(record.log().partition())
-                        && isBetween.test(commit.call()))
-                .map(commit -> commit.call().client())
-                .collect(Collectors.toSet());
-        return evidence.all(TransactionEnded.class)
-                .filter(end -> !end.isCommit()
-                        && end.call().isOk()
-                        && isBetween.test(end.call())
-                        && committers.contains(end.call().client()))
+                        && commit.offset() > record.offset()
+                        && commit.call().beginMicros() > firstMicros
+                        && commit.call().beginMicros() < secondMicros)
                 .findFirst()
-                .map(abort -> new Reason(
-                        again.text() + "; the first effect came before "
-                                + abort.call().client() + " aborted its transaction " + Story.at(abort.call())
-                                + ", and an abort undoes no effect",
+                .filter(commit -> evidence.all(TransactionEnded.class)
+                        .filter(end -> end.producer().equals(commit.producer())
+                                && end.call().beginMicros() > commit.call().beginMicros())
+                        .findFirst()
+                        .filter(TransactionEnded::isCommit)
+                        .isEmpty())
+                .map(commit -> new Reason(
+                        again.text() + "; after the first effect, "
+                                + commit.call().client()
+                                + " sent this offset to a transaction that it has not committed, and an abort undoes no effect",
                         again.group(),
                         again.calls()))
                 .orElse(again);

@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.judge.operation.ProducerEpoch;
 import io.embeddedcluster.internal.judge.operation.SentBatch;
 import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import java.util.List;
+import java.util.function.Consumer;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
 
@@ -52,16 +53,18 @@ class EffectCheckTest {
     }
 
     @Test
-    void aDoubledEffectNamesTheAbortOfItsOwnTransaction() {
+    void aDoubledEffectNamesATransactionThatWasNotCommitted() {
+        String words = "shop sent this offset to a transaction that it has not committed";
+
+        only(twiceAround(past -> {})).contains(words);
+        only(twiceAround(past -> past.endTransaction(false))).contains(words);
+        only(twiceAround(past -> past.endTransaction(true))).doesNotContain(words);
+    }
+
+    private static List<Finding> twiceAround(Consumer<Past> endOfTransaction) {
         Past past = orders("order-7").takeOver("a", 1, -1).fetch("a", 0, 1).ship("order-7");
-        past.endTransaction(false).fetch("a", 0, 1).ship("order-7");
-        only(past.findings(EXACTLY_ONCE)).doesNotContain("abort");
-
-        Past own = orders("order-7").takeOver("a", 1, -1).fetch("a", 0, 1).ship("order-7");
-        own.commit(own.ok("shop"), 1, Past.PRODUCER).endTransaction(false);
-        own.fetch("a", 0, 1).ship("order-7");
-
-        only(own.findings(EXACTLY_ONCE)).contains("the first effect came before shop aborted its transaction");
+        endOfTransaction.accept(past.commit(past.ok("shop"), 1, Past.PRODUCER));
+        return past.fetch("a", 0, 1).ship("order-7").findings(EXACTLY_ONCE);
     }
 
     @Test
