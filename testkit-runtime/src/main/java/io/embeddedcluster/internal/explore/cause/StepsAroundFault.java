@@ -23,7 +23,7 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
 
     private static final int MOST_KINDS = 3;
 
-    /** @param steps of the actor until the failure, oldest first */
+    /** Cuts the steps of the actor until the failure in two. The oldest step comes first. */
     public static StepsAroundFault of(String actor, List<Step> steps, long faultNanos) {
         List<Step> before =
                 steps.stream().filter(step -> step.nanos() - faultNanos <= 0).toList();

@@ -20,7 +20,7 @@ import java.util.Set;
 public record UsualSteps(Map<String, Set<String>> successors, Map<String, Integer> mostWriters)
         implements Serializable {
 
-    /** @param steps of one run, oldest first */
+    /** {@return what is usual in one run} The oldest step comes first. */
     public static UsualSteps of(List<Step> steps) {
         Map<String, Set<String>> successors = new HashMap<>();
         Map<String, String> lastKinds = new HashMap<>();

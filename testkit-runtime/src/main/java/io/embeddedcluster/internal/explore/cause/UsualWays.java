@@ -26,7 +26,7 @@ public record UsualWays(Set<Map<String, Integer>> ways) implements Serializable 
     private static final int MOST_STEPS = 8;
     private static final long MICROS_PER_MILLI = 1_000;
 
-    /** @param stories of one run */
+    /** {@return the ways of one run} */
     public static UsualWays of(List<MessageStory> stories) {
         return new UsualWays(byContents(stories).stream().map(UsualWays::way).collect(Collectors.toSet()));
     }
