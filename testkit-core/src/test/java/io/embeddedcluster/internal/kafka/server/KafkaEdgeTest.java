@@ -167,7 +167,8 @@ class KafkaEdgeTest {
     @ParameterizedTest
     @MethodSource("verdicts")
     void verdictOnOneProduce(Case each) throws Exception {
-        try (KafkaProducer<String, String> producer = producer(each.producer())) {
+        try (KafkaProducer<String, String> producer =
+                producer(each.producer(), each.rule().drops())) {
             install(each.rule());
             if (each.outcome().failure().isPresent()) {
                 assertThatThrownBy(() -> send(producer))
@@ -185,7 +186,7 @@ class KafkaEdgeTest {
     void delayedRequestsAndAnswersKeepTheOrderOfTheConnection() throws Exception {
         Duration delay = Duration.ofMillis(50);
         Once late = new Once(Optional.of(new Verdict.Delay(delay)), Optional.of(new Verdict.Delay(delay)));
-        try (KafkaProducer<String, String> producer = producer(Producer.IDEMPOTENT)) {
+        try (KafkaProducer<String, String> producer = producer(Producer.IDEMPOTENT, false)) {
             install(late);
             long began = System.nanoTime();
             assertThat(send(producer)).isZero();
@@ -204,7 +205,7 @@ class KafkaEdgeTest {
                 throw new IllegalStateException("on " + request.api());
             }
         });
-        try (KafkaProducer<String, String> producer = producer(Producer.IDEMPOTENT)) {
+        try (KafkaProducer<String, String> producer = producer(Producer.IDEMPOTENT, false)) {
             send(producer);
         }
         assertThat(records()).isOne();
@@ -217,7 +218,8 @@ class KafkaEdgeTest {
         cluster.edge(1).install("once", rule);
     }
 
-    private KafkaProducer<String, String> producer(Producer kind) {
+    /** Only a dropped request or answer needs a timeout. With other verdicts, a short timeout would race with the broker. */
+    private KafkaProducer<String, String> producer(Producer kind, boolean timesOut) {
         Map<String, Object> config = Map.of(
                 "bootstrap.servers",
                 cluster.bootstrapServers(),
@@ -226,7 +228,7 @@ class KafkaEdgeTest {
                 ProducerConfig.RETRIES_CONFIG,
                 kind.retries,
                 ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                500,
+                timesOut ? 500 : 30_000,
                 ProducerConfig.LINGER_MS_CONFIG,
                 0);
         return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
@@ -262,6 +264,10 @@ class KafkaEdgeTest {
 
         static Once onAnswer(AnswerVerdict verdict) {
             return new Once(Optional.empty(), Optional.of(verdict));
+        }
+
+        boolean drops() {
+            return ofRequest.orElse(null) instanceof Verdict.Drop || ofAnswer.orElse(null) instanceof Verdict.Drop;
         }
 
         int fired() {
