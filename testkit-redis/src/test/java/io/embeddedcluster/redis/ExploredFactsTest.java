@@ -18,7 +18,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
-/** What an exploration learns from the requests at a Redis server. */
+/** An exploration learns these facts from the requests at a Redis server. */
 @EmbeddedRedis(cluster = false, history = true, lifetime = Lifetime.METHOD)
 class ExploredFactsTest {
 

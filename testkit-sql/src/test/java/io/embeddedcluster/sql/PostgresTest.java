@@ -115,7 +115,7 @@ class PostgresTest extends LinkContract {
         assertThat(relay.connection.unwrap(PGConnection.class).getNotifications(30_000))
                 .hasSize(1);
         SystemAdapter adapter =
-                ClusterParts.of(((JoinedWorld) world).links().get(0)).adapter();
+                ClusterParts.of(JoinedWorld.of(world).links().get(0)).adapter();
         assertThat(adapter.factsOfUndoneWork()).isEmpty();
 
         relay.connection.close();

@@ -23,6 +23,11 @@ public enum RequestRole {
     /** The request only reads. A fault there rarely shows a bug, so an exploration tries it late. */
     READS;
 
+    /** {@return whether a client gets messages of a topic or queue} */
+    public boolean isReceipt() {
+        return this == RECEIVES || this == DELIVERS;
+    }
+
     /** {@return false for a start, and for idle time} */
     public boolean isWork() {
         return this != STARTS && this != IDLES;

@@ -19,15 +19,35 @@ import java.util.stream.Stream;
 /**
  * Writes the third line of a {@link Find}. A check follows one message, and knows its reason. Without a check, the line lists differences from the runs
  * without faults. The world of the run must still be open.
- *
- * @param reason what a check says about its message
- * @param deaths one sentence for each dead thread of an instance
- * @param failure the text with which the test has failed
  */
-record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths, String failure) {
+final class CauseLine {
 
     private static final int MOST_DIFFERENCES = 4;
     private static final int MOST_FINDINGS = 2;
+
+    private final FailedTest failed;
+    private final Optional<String> reason;
+    private final List<String> deaths;
+    private final String failure;
+
+    /** The steps of all clients until the failure, oldest first. */
+    private final List<Step> steps;
+
+    /**
+     * @param reason what a check says about its message
+     * @param deaths one sentence for each dead thread of an instance
+     * @param failure the text with which the test has failed
+     */
+    CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths, String failure) {
+        this.failed = failed;
+        this.reason = reason;
+        this.deaths = deaths;
+        this.failure = failure;
+        FailureTimes times = failed.times();
+        steps = Step.inOrder(times.log().steps(), times.hits().map(Hit::nanos).toList()).stream()
+                .filter(step -> step.nanos() - times.nanos() <= 0)
+                .toList();
+    }
 
     /** {@return the sentences, without the last full stop} */
     String text() {
@@ -71,12 +91,12 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
                         silentStart().stream(),
                         only(hasWaited, all.newFacts().stream()),
                         only(lacksStory && hasWaited, ofInstance.flatMap(StepsAroundFault::endOfWrites).stream()),
-                        only(!hasWaited, usual.secondWriter(steps(any -> true)).stream()),
+                        only(!hasWaited, usual.secondWriter(steps).stream()),
                         all.newSteps().stream().limit(MOST_FINDINGS),
                         all.newDestinations().stream(),
                         only(lacksReason, all.wrongEffects().stream()),
                         only(!hasWaited, failed.times().zombieEffect().stream()),
-                        only(lacksStory, oddMessage().stream()),
+                        lacksStory ? oddMessage().stream() : Stream.<String>empty(),
                         only(
                                 lacksStory
                                         && hasWaited
@@ -102,10 +122,11 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
                 || (!failed.hasWaited() && failed.times().zombieEffect().isPresent())) {
             return Overtaking.story(later, kind, instance);
         }
-        StepsAroundFault around = ofInstance(hit).orElseGet(() -> ofApplication(hit));
+        Optional<StepsAroundFault> ofInstance = ofInstance(hit);
+        StepsAroundFault around = ofInstance.orElseGet(() -> ofApplication(hit));
         Optional<StepsAroundFault> ofUndoneWork = Optional.of(around).filter(any -> failed.hasWaited());
         return around.stepInOpenTransaction()
-                .or(() -> ofInstance(hit)
+                .or(() -> ofInstance
                         .flatMap(StepsAroundFault::lateCommit)
                         .flatMap(commit -> Overtaking.story(later, commit.kind(), instance)))
                 .or(() -> ofUndoneWork.filter(any -> hit.precedesWrite()).flatMap(own -> own.confirmationBefore(kind)))
@@ -154,15 +175,11 @@ record CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths
                         StepsAroundFault.of(name, steps(step -> step.instance().equals(name)), hit.nanos()));
     }
 
-    /** {@return some of the steps until the failure} */
     private List<Step> steps(Predicate<Step> isWanted) {
-        List<Long> faultNanos = failed.times().hits().map(Hit::nanos).toList();
-        return Step.inOrder(failed.times().log().steps(), faultNanos).stream()
-                .filter(step -> step.nanos() - failed.times().nanos() <= 0)
-                .filter(isWanted)
-                .toList();
+        return steps.stream().filter(isWanted).toList();
     }
 
+    /** This question reads all logs and the whole history. */
     private Optional<String> oddMessage() {
         Differences all = failed.differences();
         return all.baselines()

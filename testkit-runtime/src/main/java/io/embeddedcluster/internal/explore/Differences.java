@@ -250,9 +250,8 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     boolean hasReadNewDestinations() {
         return namesOfNewDestinations()
                 .allMatch(name -> work.steps().values().stream()
-                        .anyMatch(
-                                steps -> (steps.role() == RequestRole.RECEIVES || steps.role() == RequestRole.DELIVERS)
-                                        && steps.kind().endsWith(" of " + name)));
+                        .anyMatch(steps ->
+                                steps.role().isReceipt() && steps.kind().endsWith(" of " + name)));
     }
 
     private Stream<String> namesOfNewDestinations() {

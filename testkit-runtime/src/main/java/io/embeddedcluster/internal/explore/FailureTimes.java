@@ -164,8 +164,7 @@ record FailureTimes(
         return log.kinds().stream()
                 .filter(kind -> kind.isWork() && kind.cameAfter(nanos) && !kind.cameAfter(lastThirdNanos))
                 .anyMatch(kind -> kind.isEffect()
-                        || kind.role() == RequestRole.RECEIVES
-                        || kind.role() == RequestRole.DELIVERS
+                        || kind.role().isReceipt()
                         || countsEachWrite
                         || kind.countUntil(nanos) < usualCount(kind));
     }

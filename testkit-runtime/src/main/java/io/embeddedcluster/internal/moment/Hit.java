@@ -51,12 +51,12 @@ public record Hit(
 
     /** {@return whether the fault has come between a write and its answer} */
     public boolean withholdsAnswerToWrite() {
-        return faultType.side() == FaultType.Side.AFTER && isCall() && occurrence.role() != RequestRole.READS;
+        return faultType.side() == FaultType.Side.AFTER && isWrite();
     }
 
     /** {@return whether the fault has come between a write and its server} */
     public boolean precedesWrite() {
-        return faultType.side() == FaultType.Side.BEFORE && isCall() && occurrence.role() != RequestRole.READS;
+        return faultType.side() == FaultType.Side.BEFORE && isWrite();
     }
 
     /** {@return whether a client gets an error for a call whose caller can be the test} */
@@ -82,6 +82,10 @@ public record Hit(
     /** {@return whether a repetition of the request leaves the same data} */
     public boolean isIdempotent() {
         return occurrence.member().adapter().isIdempotent(occurrence.request());
+    }
+
+    private boolean isWrite() {
+        return isCall() && occurrence.role() != RequestRole.READS;
     }
 
     private boolean isCall() {

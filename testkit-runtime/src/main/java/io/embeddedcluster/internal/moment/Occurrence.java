@@ -76,7 +76,7 @@ public record Occurrence(
 
     /** {@return whether a client gets messages of a topic or queue} */
     boolean isReceipt() {
-        return role == RequestRole.RECEIVES || role == RequestRole.DELIVERS;
+        return role.isReceipt();
     }
 
     /** {@return the subjects that give the moment its name} A fetch of a share group has the name of its topic, as all receipts have. */

@@ -63,7 +63,7 @@ public record Step(
 
     /** {@return whether a client gets messages} */
     public boolean isReceipt() {
-        return role == RequestRole.RECEIVES || role == RequestRole.DELIVERS;
+        return role.isReceipt();
     }
 
     /** {@return whether the step is a send, another write or an effect} */

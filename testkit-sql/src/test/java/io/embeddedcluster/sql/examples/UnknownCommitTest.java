@@ -39,7 +39,7 @@ class UnknownCommitTest {
 
         Error failure =
                 assertThrows(CheckFailedError.class, () -> shipments.check().happenedOnceFor("orders"));
-        assertTrue(failure.getMessage().contains("was stored in shipments twice"));
+        assertTrue(failure.getMessage().contains("was stored in shipments twice:"));
     }
 
     static void ship(String url) throws SQLException {

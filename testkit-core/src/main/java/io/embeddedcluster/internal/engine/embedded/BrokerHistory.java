@@ -245,11 +245,10 @@ final class BrokerHistory implements KafkaHistory, Hints {
 
     /** {@return the log; empty if its topic is being deleted} */
     private Optional<LeaderLog> log(PartitionId id, int leader) {
-        BrokerLogs logs = new BrokerLogs(running);
-        TopicPartition name = new TopicPartition(id.topic(), id.partition());
         Optional<BrokerLogs.LogPart> whole = Optional.of(leader)
                 .filter(broker -> broker != PartitionImage.NO_LEADER)
-                .flatMap(broker -> logs.wholeLeaderLog(broker, name));
+                .flatMap(broker ->
+                        new BrokerLogs(running).wholeLeaderLog(broker, new TopicPartition(id.topic(), id.partition())));
         String topicId = id.topicId().toString();
         if (running.ledger().isDeletionAsked(topicId)) {
             return Optional.empty();
@@ -266,7 +265,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
                 log.end(),
                 running.ledger().released(topicId, id.partition()),
                 uncleanEpochs(id),
-                logs.acknowledgesAlone(leader, name)));
+                log.acknowledgesAlone()));
     }
 
     private SortedSet<Integer> uncleanEpochs(PartitionId id) {

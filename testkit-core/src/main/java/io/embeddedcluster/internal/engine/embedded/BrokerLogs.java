@@ -65,17 +65,6 @@ final class BrokerLogs {
                 broker, partition, replica -> Optional.of(new Extent(replica.promisedEnd(), replica.logEndOffset())));
     }
 
-    /** {@return whether this broker leads the partition, and needs no follower for an acknowledgement} */
-    boolean acknowledgesAlone(int broker, TopicPartition partition) {
-        return running.broker(broker)
-                .ask(
-                        "show its replica of " + partition,
-                        program -> program.node().replica(partition))
-                .flatMap(replica -> replica)
-                .filter(ReplicaStatus::acknowledgesAlone)
-                .isPresent();
-    }
-
     private Optional<ReplicaLog> log(
             int broker, TopicPartition partition, Function<ReplicaStatus, Optional<Extent>> extent) {
         return batches(broker, partition, extent).map(log -> ReplicaLog.of(broker, log.end(), log.content()));
@@ -89,11 +78,13 @@ final class BrokerLogs {
                         "read its log of " + partition,
                         program -> program.node()
                                 .replica(partition)
-                                .flatMap(extent)
-                                .map(part -> new Pieces(
-                                        part.committed(), program.node().batches(partition, 0, part.end()))))
+                                .flatMap(replica -> extent.apply(replica)
+                                        .map(part -> new Pieces(
+                                                part.committed(),
+                                                program.node().batches(partition, 0, part.end()),
+                                                replica.acknowledgesAlone()))))
                 .flatMap(answer -> answer)
-                .map(pieces -> new LogPart(pieces.end(), LogContent.read(pieces.bytes())));
+                .map(pieces -> new LogPart(pieces.end(), LogContent.read(pieces.bytes()), pieces.acknowledgesAlone()));
     }
 
     /**
@@ -114,12 +105,13 @@ final class BrokerLogs {
      *
      * @param end the end of the records that count as committed; exclusive
      */
-    private record Pieces(long end, List<ByteBuffer> bytes) {}
+    private record Pieces(long end, List<ByteBuffer> bytes, boolean acknowledgesAlone) {}
 
     /**
      * The batches of this part of a log.
      *
      * @param end the end of the records that count as committed; exclusive
+     * @param acknowledgesAlone as in {@link ReplicaStatus}
      */
-    record LogPart(long end, LogContent content) {}
+    record LogPart(long end, LogContent content, boolean acknowledgesAlone) {}
 }

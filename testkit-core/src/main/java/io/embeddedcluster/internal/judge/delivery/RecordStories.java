@@ -88,6 +88,11 @@ public final class RecordStories {
     private void send(Produced write) {
         List<LogRecord> records = records(write);
         boolean isAppended = write.offset() != Produced.NOT_APPENDED;
+        String action = (isAppended ? "sent to " : "sent, but not stored in ")
+                + write.partition().topic()
+                + (fate(write).filter(BatchFate.ABORTED::equals).isPresent()
+                        ? " in a transaction that was aborted"
+                        : "");
         for (int index = 0; index < records.size(); index++) {
             long offset = write.offset() + index;
             String place = (isAppended ? "offset " + offset + " of " : "") + write.partition();
@@ -104,15 +109,7 @@ public final class RecordStories {
                     of(write.partition()).put(offset, record);
                 }
             }
-            add(
-                    record,
-                    (isAppended ? "sent to " : "sent, but not stored in ")
-                            + write.partition().topic()
-                            + (fate(write).filter(BatchFate.ABORTED::equals).isPresent()
-                                    ? " in a transaction that was aborted"
-                                    : ""),
-                    write,
-                    "; " + place);
+            add(record, action, write, "; " + place);
         }
     }
 
