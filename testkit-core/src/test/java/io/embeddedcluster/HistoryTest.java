@@ -30,6 +30,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -133,6 +134,23 @@ class HistoryTest {
                     .extracting(story ->
                             story.isStored() + " " + story.steps().get(0).action())
                     .contains("false sent to orders in a transaction that was aborted");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        enable.idempotence=false | without idempotence
+        enable.idempotence=true  | sequence number 0 of an idempotent producer, without a transaction
+        """)
+    void storyNamesTheProtectionOfARecord(String setting, String protection) {
+        try (Cluster cluster = recorded().start();
+                KafkaProducer<String, String> shop = producer(cluster, setting)) {
+            shop.send(new ProducerRecord<>("orders", "a coat"));
+            shop.flush();
+
+            assertThat(ClusterParts.of(cluster).engine().sources().orElseThrow().stories())
+                    .extracting(story -> story.steps().get(0).detail())
+                    .anyMatch(detail -> detail.endsWith("; offset 0 of orders-0; " + protection));
         }
     }
 

@@ -63,16 +63,16 @@ class MessageCountsTest {
             properties.put("group.id", "shipping");
             try (var shipper = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
                 shipper.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)));
-                assertThat(adapter.factsOfUndoneWork()).isEmpty();
+                assertThat(adapter.factsForCauses()).isEmpty();
                 shipper.subscribe(List.of("orders"));
                 cluster.await().until("the shipper has joined", () -> {
                     shipper.poll(Duration.ofMillis(10));
                     return !shipper.assignment().isEmpty();
                 });
-                assertThat(adapter.factsOfUndoneWork()).isEmpty();
+                assertThat(adapter.factsForCauses()).isEmpty();
             }
 
-            assertThat(adapter.factsOfUndoneWork()).containsExactly("group shipping has no member any more");
+            assertThat(adapter.factsForCauses()).containsExactly("group shipping has no member any more");
         }
     }
 }

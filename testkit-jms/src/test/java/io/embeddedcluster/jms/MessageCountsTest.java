@@ -42,10 +42,10 @@ class MessageCountsTest extends CheckTestBase {
         MessageConsumer first = shop.createConsumer(shop.createTopic("gossip"));
         shop.createProducer(shop.createTopic("gossip")).send(shop.createTextMessage("a rumour"));
         first.close();
-        assertThat(adapter.factsOfUndoneWork()).isEmpty();
+        assertThat(adapter.factsForCauses()).isEmpty();
         shop.createConsumer(shop.createTopic("gossip"));
         shop.createConsumer(shop.createTopic("news"));
-        assertThat(adapter.factsOfUndoneWork())
+        assertThat(adapter.factsForCauses())
                 .singleElement()
                 .asString()
                 .startsWith("a client subscribed to gossip anew");

@@ -38,11 +38,11 @@ class ExploredFactsTest {
         ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
         ask(client -> client.publish("orders", "a coat"));
         ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "news"));
-        assertThat(adapter.factsOfUndoneWork()).isEmpty();
+        assertThat(adapter.factsForCauses()).isEmpty();
 
         ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
 
-        assertThat(adapter.factsOfUndoneWork())
+        assertThat(adapter.factsForCauses())
                 .containsExactly(
                         "a client subscribed to [\"orders\"] anew, and Redis keeps no earlier message of a channel for it");
     }

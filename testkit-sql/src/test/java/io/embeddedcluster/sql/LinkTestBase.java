@@ -1,5 +1,7 @@
 package io.embeddedcluster.sql;
 
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.world.World;
 import java.sql.SQLException;
@@ -69,6 +71,17 @@ abstract class LinkTestBase {
                         each.detail(),
                         each.outcome().name()))
                 .toList();
+    }
+
+    final List<String> factsForCauses() {
+        return ClusterParts.of(JoinedWorld.of(world).links().get(0)).adapter().factsForCauses();
+    }
+
+    /** Closes a connection, and returns the facts of its end. */
+    final List<String> factsAfterEndOf(Client client) {
+        client.close();
+        world.await().until("the link has seen the end", () -> !factsForCauses().isEmpty());
+        return factsForCauses();
     }
 
     /** {@return some outcomes, and the orders that remain} The table is empty afterwards. */

@@ -36,6 +36,31 @@ abstract class MySqlContract extends LinkContract {
     }
 
     @Test
+    void causeKnowsThatALockHasEndedWithItsConnection() {
+        Client leader = linked();
+        leader.run("select get_lock('leader', 0)");
+
+        assertThat(factsAfterEndOf(leader))
+                .singleElement()
+                .asString()
+                .startsWith("a connection that had called get_lock() has ended");
+    }
+
+    @Test
+    void causeKnowsThatANewConnectionHasNothingToCommit() {
+        Client shop = linked();
+        shop.begin();
+        shop.outcomes(ORDER, "commit", "commit");
+        assertThat(factsForCauses()).isEmpty();
+
+        Client next = linked();
+        next.begin();
+        next.run("commit work"); // MariaDB's driver would leave out commit()
+
+        assertThat(factsForCauses()).singleElement().asString().contains("COMMIT on a new connection to db");
+    }
+
+    @Test
     void compressedConnectionPassesAsBytesAndTheCheckSaysSo() {
         assertThat(withOrders(connect(db.jdbcUrl() + "&useCompression=true").outcomes(ORDER)))
                 .containsExactly("ok", "coat");

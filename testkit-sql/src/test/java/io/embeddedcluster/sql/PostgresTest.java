@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
-import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.Effects;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -114,17 +111,22 @@ class PostgresTest extends LinkContract {
         admin.run("notify orders");
         assertThat(relay.connection.unwrap(PGConnection.class).getNotifications(30_000))
                 .hasSize(1);
-        SystemAdapter adapter =
-                ClusterParts.of(JoinedWorld.of(world).links().get(0)).adapter();
-        assertThat(adapter.factsOfUndoneWork()).isEmpty();
+        assertThat(factsForCauses()).isEmpty();
 
-        relay.connection.close();
+        assertThat(factsAfterEndOf(relay)).singleElement().asString().endsWith("until its next LISTEN");
+    }
 
-        world.await()
-                .until(
-                        "the link has seen the end",
-                        () -> !adapter.factsOfUndoneWork().isEmpty());
-        assertThat(adapter.factsOfUndoneWork()).singleElement().asString().endsWith("until its next LISTEN");
+    @Test
+    void causeKnowsThatALockHasEndedWithItsConnection() {
+        Client leader = linked();
+        leader.run("select pg_try_advisory_xact_lock(1)");
+        leader.run("select pg_try_advisory_lock(1)");
+        assertThat(factsForCauses()).isEmpty();
+
+        assertThat(factsAfterEndOf(leader))
+                .singleElement()
+                .asString()
+                .startsWith("a connection that had called pg_try_advisory_lock() has ended");
     }
 
     @Test

@@ -243,8 +243,8 @@ public class SystemAdapter {
         return Map.of();
     }
 
-    /** {@return what the servers know about the reasons why an application has left work undone, each as a part of a sentence} */
-    public List<String> factsOfUndoneWork() {
+    /** {@return what the servers know about the reasons why an application has left work undone or has two leaders, each as a part of a sentence} */
+    public List<String> factsForCauses() {
         return List.of();
     }
 }

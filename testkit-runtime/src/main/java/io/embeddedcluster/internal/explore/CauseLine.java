@@ -84,19 +84,20 @@ final class CauseLine {
         boolean lacksStory = lacksReason && all.newFindings().isEmpty();
         boolean hasWaited = failed.hasWaited();
         Optional<StepsAroundFault> ofInstance = firstHit().flatMap(this::ofInstance);
+        Optional<String> secondWriter = usual.secondWriter(steps).filter(any -> !hasWaited);
         return Stream.of(
                         deaths.stream().limit(1),
                         only(lacksReason, findings()),
                         firstRefusal().stream(),
                         silentStart().stream(),
-                        only(hasWaited, all.newFacts().stream()),
+                        only(hasWaited || secondWriter.isPresent(), all.newFacts().stream()),
                         only(lacksStory && hasWaited, ofInstance.flatMap(StepsAroundFault::endOfWrites).stream()),
-                        only(!hasWaited, usual.secondWriter(steps).stream()),
+                        secondWriter.stream(),
                         all.newSteps().stream().limit(MOST_FINDINGS),
                         all.newDestinations().stream(),
                         only(lacksReason, all.wrongEffects().stream()),
                         only(!hasWaited, failed.times().zombieEffect().stream()),
-                        lacksStory ? oddMessage().stream() : Stream.<String>empty(),
+                        lacksReason ? oddMessage().stream() : Stream.<String>empty(),
                         only(
                                 lacksStory
                                         && hasWaited
@@ -184,7 +185,11 @@ final class CauseLine {
         Differences all = failed.differences();
         return all.baselines()
                 .usualWays()
-                .oddMessage(Traces.stories(failed.trial().world()), all.fullerPlaces(), all.emptierPlaces());
+                .oddMessage(
+                        Traces.stories(failed.trial().world()),
+                        all.steadyPlaces(),
+                        all.emptierPlaces(),
+                        all.newFindings());
     }
 
     /** The findings about a message that the failure names come first. */

@@ -324,12 +324,15 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         return Stream.concat(ofMessages, ofSteps).toList();
     }
 
-    /** {@return the names of the usual topics and queues that have got more messages, without the word for their kind} */
-    List<String> fullerPlaces() {
-        return places(name -> isSurplus(name, work.messagesOf(name).storedCount()));
+    /** {@return the names of the topics and queues that get the same number of messages in each run without faults, without the word for their kind} */
+    List<String> steadyPlaces() {
+        return places(name -> !baselines.isBackground(name)
+                && baselines
+                        .agreed(run -> run.atRest().messagesOf(name).storedCount())
+                        .isPresent());
     }
 
-    /** {@return the same with fewer messages} */
+    /** {@return the names of the usual topics and queues that have got fewer messages} */
     List<String> emptierPlaces() {
         return places(this::lacksMessages);
     }

@@ -69,7 +69,7 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
                 findings,
                 lists(world),
                 world.members().stream()
-                        .flatMap(member -> member.adapter().factsOfUndoneWork().stream())
+                        .flatMap(member -> member.adapter().factsForCauses().stream())
                         .toList(),
                 world.members().stream()
                         .mapToLong(member -> member.adapter().givenUpCount())

@@ -251,7 +251,7 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> factsOfUndoneWork() {
+    public List<String> factsForCauses() {
         Stream<String> ofGroups = groups().stream()
                 .filter(group -> group.members().isEmpty() && group.epoch() > 0)
                 .limit(1)

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.judge.operation.Fetched;
 import io.embeddedcluster.internal.judge.operation.KafkaOperation;
 import io.embeddedcluster.internal.judge.operation.PartitionId;
 import io.embeddedcluster.internal.judge.operation.Produced;
+import io.embeddedcluster.internal.judge.operation.SentBatch;
 import io.embeddedcluster.internal.judge.operation.ShareOperation;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import java.util.ArrayList;
@@ -109,8 +110,17 @@ public final class RecordStories {
                     of(write.partition()).put(offset, record);
                 }
             }
-            add(record, action, write, "; " + place);
+            add(record, action, write, "; " + place + protection(write.batch(), index));
         }
+    }
+
+    /** {@return what keeps a record from counting twice, as far as the history knows it} */
+    private static String protection(SentBatch batch, int index) {
+        if (batch.baseSequence() < 0) {
+            return "; without idempotence";
+        }
+        return "; sequence number " + (batch.baseSequence() + (long) index) + " of an idempotent producer"
+                + (batch.bytes().hasRemaining() && !batch.isKeptAndTransactional() ? ", without a transaction" : "");
     }
 
     private List<LogRecord> records(Produced write) {

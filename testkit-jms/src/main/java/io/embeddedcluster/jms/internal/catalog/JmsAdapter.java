@@ -185,7 +185,7 @@ final class JmsAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> factsOfUndoneWork() {
+    public List<String> factsForCauses() {
         Set<String> consumed = consumed().collect(Collectors.toSet());
         Stream<String> ofQueues = queues().entrySet().stream()
                 .filter(queue -> consumed.contains(queue.getKey().destination())

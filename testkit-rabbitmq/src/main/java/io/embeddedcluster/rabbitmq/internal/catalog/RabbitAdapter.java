@@ -163,7 +163,7 @@ final class RabbitAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> factsOfUndoneWork() {
+    public List<String> factsForCauses() {
         return clues.ofUndoneWork();
     }
 }

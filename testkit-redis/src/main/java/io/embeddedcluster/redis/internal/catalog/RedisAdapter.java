@@ -135,7 +135,7 @@ final class RedisAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> factsOfUndoneWork() {
+    public List<String> factsForCauses() {
         try {
             List<Operation> history =
                     operator.engine().hasHistory() ? operator.engine().history().operations() : List.of();

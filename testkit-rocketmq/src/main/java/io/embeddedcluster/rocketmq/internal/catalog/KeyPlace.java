@@ -35,8 +35,9 @@ record KeyPlace(String topic, String key, String queue) {
             Optional.ofNullable(firstQueues.putIfAbsent(List.of(place.topic(), place.key()), place.queue()))
                     .ifPresent(first -> stories.putIfAbsent(
                             place.topic(),
-                            "topic " + place.topic() + " has messages with the key " + RecordText.quoted(place.key())
-                                    + " in " + first + " and in " + place.queue()));
+                            "the producers have chosen two queues of topic " + place.topic() + " for the key "
+                                    + RecordText.quoted(place.key()) + ", " + first + " and " + place.queue()
+                                    + ", but only the messages of one queue keep their order"));
         }
         return stories;
     }

@@ -153,7 +153,7 @@ final class RocketMqAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> factsOfUndoneWork() {
+    public List<String> factsForCauses() {
         Stream<String> ofMessages = Stream.of(MessageLedger.LOST, MessageLedger.ABANDONED, MessageLedger.SKIPPED)
                 .flatMap(name -> findings(name).limit(1))
                 .map(Finding::story);

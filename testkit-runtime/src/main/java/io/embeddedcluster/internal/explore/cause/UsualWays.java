@@ -57,15 +57,25 @@ public record UsualWays(Set<Map<String, Integer>> ways) implements Serializable 
     /**
      * Returns the story of the first message that has come into a topic or queue more or less often than on any usual way, as a part of a sentence.
      *
-     * @param fuller the topics and queues that have got more messages than without faults
-     * @param emptier the same with fewer messages
+     * @param steady the topics and queues whose number of messages does not vary without faults; this number can hide a doubled message behind a lost message
+     * @param emptier the topics and queues that have got fewer messages than without faults
+     * @param findings the stories of the history, which need no repetition
      */
-    public Optional<String> oddMessage(List<MessageStory> stories, List<String> fuller, List<String> emptier) {
+    public Optional<String> oddMessage(
+            List<MessageStory> stories, List<String> steady, List<String> emptier, List<String> findings) {
         return byContents(stories).stream()
                 .flatMap(equal -> Stream.concat(
-                        fuller.stream().flatMap(place -> doubled(equal, place).stream()),
-                        emptier.stream().flatMap(place -> missing(equal, place).stream())))
+                        untold(steady, equal, findings).flatMap(place -> doubled(equal, place).stream()),
+                        untold(emptier, equal, findings).flatMap(place -> missing(equal, place).stream())))
                 .findFirst();
+    }
+
+    /** {@return the places that no finding names together with these messages} */
+    private static Stream<String> untold(List<String> places, List<MessageStory> equal, List<String> findings) {
+        List<String> contents = equal.get(0).contents();
+        String value = RecordText.quoted(contents.get(contents.size() - 1));
+        return places.stream()
+                .filter(place -> findings.stream().noneMatch(story -> story.contains(value) && story.contains(place)));
     }
 
     private Optional<String> doubled(List<MessageStory> equal, String place) {

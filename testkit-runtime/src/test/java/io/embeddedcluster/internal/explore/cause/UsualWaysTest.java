@@ -32,10 +32,20 @@ class UsualWaysTest {
         List<MessageStory> run =
                 List.of(stored("a hat", "parcels", 1), stored("a coat", "parcels", 2), stored("a coat", "parcels", 7));
 
-        assertThat(PACKING.oddMessage(run, PARCELS, List.of()))
+        assertThat(PACKING.oddMessage(run, PARCELS, List.of(), List.of()))
                 .hasValue("\"a coat\" came into parcels twice instead of once, as separate messages:"
                         + " sent to parcels at 2 ms (client shop), then sent to parcels at 7 ms (client shop)");
-        assertThat(PACKING.and(UsualWays.of(run)).oddMessage(run, PARCELS, List.of()))
+        assertThat(PACKING.and(UsualWays.of(run)).oddMessage(run, PARCELS, List.of(), List.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyAFindingAboutTheSameMessageAndPlaceReplacesItsWay() {
+        List<MessageStory> run = List.of(stored("a coat", "parcels", 2), stored("a coat", "parcels", 7));
+        List<String> others = List.of("\"a hat\" is not in parcels-0", "\"a coat\" came from orders-0 twice");
+
+        assertThat(PACKING.oddMessage(run, PARCELS, List.of(), others)).isPresent();
+        assertThat(PACKING.oddMessage(run, PARCELS, List.of(), List.of("parcels-0 has \"a coat\" twice")))
                 .isEmpty();
     }
 
@@ -47,7 +57,7 @@ class UsualWaysTest {
                 story("a coat", "parcels", false, 4),
                 stored("a coat", "orders", 2));
 
-        assertThat(PACKING.oddMessage(run, List.of(), PARCELS))
+        assertThat(PACKING.oddMessage(run, List.of(), PARCELS, List.of()))
                 .hasValue("\"a coat\" is missing in parcels (its whole way: sent to orders, then sent to parcels)");
     }
 
@@ -55,7 +65,7 @@ class UsualWaysTest {
     void messageThatMayGoElsewhereIsNotMissing() {
         UsualWays filtering = PACKING.and(UsualWays.of(List.of(stored("a sock", "orders", 1))));
 
-        assertThat(filtering.oddMessage(List.of(stored("a coat", "orders", 1)), List.of(), PARCELS))
+        assertThat(filtering.oddMessage(List.of(stored("a coat", "orders", 1)), List.of(), PARCELS, List.of()))
                 .isEmpty();
     }
 
@@ -66,6 +76,6 @@ class UsualWaysTest {
                         Collections.nCopies(MessageStory.MOST, stored("a hat", "other", 2)).stream())
                 .toList();
 
-        assertThat(PACKING.oddMessage(run, List.of(), PARCELS)).isEmpty();
+        assertThat(PACKING.oddMessage(run, List.of(), PARCELS, List.of())).isEmpty();
     }
 }

@@ -126,11 +126,8 @@ final class SqlAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> factsOfUndoneWork() {
-        return engine.hasEndedListener()
-                ? List.of("a connection that got notifications of " + node.name()
-                        + " has ended, and PostgreSQL keeps no notification for a client until its next LISTEN")
-                : List.of();
+    public List<String> factsForCauses() {
+        return engine.facts();
     }
 
     @Override

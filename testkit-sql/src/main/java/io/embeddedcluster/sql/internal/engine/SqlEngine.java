@@ -133,8 +133,8 @@ public final class SqlEngine extends LiveEngine {
         return slot.ask("name a use of the clock", SqlNode::useOfClock).flatMap(name -> name);
     }
 
-    boolean hasEndedListener() {
-        return slot.ask("look for an ended listener", SqlNode::hasEndedListener).orElse(false);
+    List<String> facts() {
+        return slot.ask("list the facts of the connections", SqlNode::facts).orElse(List.of());
     }
 
     boolean hasRefusedWrite() {

@@ -44,6 +44,7 @@ final class SqlConnection {
     final SqlNode node;
     final Protocol protocol;
     final Transaction transaction;
+    private final ConnectionFacts facts;
     private final Stream client;
     private final int failoverCount;
     private final WaitingBytes ofClient = new WaitingBytes();
@@ -58,7 +59,6 @@ final class SqlConnection {
 
     private boolean isAnswerHidden;
     private boolean getsUnaskedMessages;
-    private boolean listens;
     private boolean hasClientLeft;
     private boolean hasServerLeft;
     private boolean isLingering;
@@ -69,6 +69,7 @@ final class SqlConnection {
         this.node = node;
         this.client = client;
         failoverCount = node.failoverCount();
+        facts = new ConnectionFacts(node);
         protocol = switch (node.server.dialect()) {
             case POSTGRESQL -> new PostgresProtocol(node.server.allowsTls(), client::send);
             case MYSQL -> new MySqlProtocol(node.server.allowsTls());
@@ -197,7 +198,9 @@ final class SqlConnection {
         if (message != null && (!isAnswerHidden || protocol.isUnasked(message))) {
             forClient.add(message);
             getsUnaskedMessages |= next == null && protocol.session().isLoggedIn();
-            listens |= protocol.isNotification(message);
+            if (protocol.isNotification(message)) {
+                facts.noteNotification();
+            }
         }
         return message != null || mode != Mode.READS;
     }
@@ -213,6 +216,7 @@ final class SqlConnection {
         Request request = read(protocol::nextRequest, ofClient);
         if (request != null) {
             flush();
+            facts.noteRequest(request, protocol.session());
             exchange = new Exchange(this, request);
             exchange.begin();
         }
@@ -263,9 +267,7 @@ final class SqlConnection {
     private void end(Consumer<Stream> ending) {
         if (mode != Mode.ENDED) {
             mode = Mode.ENDED;
-            if (listens) {
-                node.noteEndedListener();
-            }
+            facts.noteEnd();
             Optional.ofNullable(exchange).ifPresent(node.history::giveUp);
             ending.accept(client);
             ending.accept(server());

@@ -27,9 +27,9 @@ public final class SqlNode implements NodeProgram {
 
     private final SortedSet<String> unreadFeatures = new TreeSet<>();
     private final Set<String> firstWriters = new LinkedHashSet<>();
+    private final Set<String> facts = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
     private boolean hasRefusedWrite;
-    private boolean hasEndedListener;
     private int failoverCount;
 
     /**
@@ -69,13 +69,13 @@ public final class SqlNode implements NodeProgram {
         return hasRefusedWrite;
     }
 
-    void noteEndedListener() {
-        hasEndedListener = true;
+    void noteFact(String fact) {
+        facts.add(fact);
     }
 
-    /** {@return whether a connection that has got a notification has ended} */
-    public boolean hasEndedListener() {
-        return hasEndedListener;
+    /** {@return the {@link ConnectionFacts} of all connections} */
+    public List<String> facts() {
+        return List.copyOf(facts);
     }
 
     int failoverCount() {

@@ -66,7 +66,7 @@ final class ZeroMqAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> factsOfUndoneWork() {
+    public List<String> factsForCauses() {
         return ofLastFault.get().map(Aftermath::story).stream().toList();
     }
 }
