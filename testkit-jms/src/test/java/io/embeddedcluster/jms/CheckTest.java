@@ -230,7 +230,8 @@ class CheckTest extends CheckTestBase {
                             "doubled-effect: \"a coat\" was shipped twice: it came into orders once, and was delivered twice");
             assertThat(jms.check().summary())
                     .contains(
-                            "1 delivered again", "jms-1 was killed before it had an acknowledgement of client shipper");
+                            "1 delivered again",
+                            "jms-1 was killed before it had a final acknowledgement of client shipper");
         }
     }
 

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.WorldResource;
@@ -69,6 +70,23 @@ class ExploredFactsTest {
 
             assertThat(log.hasSeenSince("gate-1", beginNanos)).isTrue();
             assertThat(log.hasSeenSince("silent-1", beginNanos)).isFalse();
+        }
+    }
+
+    @Test
+    void instanceHasANewLifeAfterAKillButNotAfterAPause(World world) {
+        try (StepLog log = StepLog.begin(JoinedWorld.of(world).moments())) {
+            Instance leader =
+                    world.application("leader", 1, instance -> () -> {}).instance(1);
+            long faultNanos = System.nanoTime();
+            leader.pause();
+            leader.resume();
+            assertThat(log.hasStartedSince("leader-1", faultNanos)).isFalse();
+
+            leader.kill();
+            leader.start();
+
+            assertThat(log.hasStartedSince("leader-1", faultNanos)).isTrue();
         }
     }
 }

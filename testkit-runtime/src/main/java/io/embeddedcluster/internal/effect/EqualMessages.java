@@ -24,6 +24,9 @@ import java.util.function.Function;
  */
 public record EqualMessages<T>(List<T> messages, int leastCount, int dueCount) {
 
+    /** Ends the story of a message whose second delivery has come with a second effect. */
+    public static final String REDELIVERY = "any message can come again, so the application must recognize it";
+
     /**
      * How a message came to its server.
      *

@@ -128,6 +128,9 @@ record FailureTimes(
     private Optional<String> zombieEffect(ArmedFault fault) {
         Hit hit = fault.hit().orElseThrow();
         String held = hit.occurrence().instance().map(Instance::name).orElse("");
+        if (log.hasStartedSince(held, hit.nanos())) {
+            return Optional.empty(); // a new life has no stale state
+        }
         List<StepLog.Effect> fromTakeover = log.effects().stream()
                 .filter(effect -> effect.nanos() - hit.nanos() > 0 && effect.nanos() - nanos <= 0)
                 .dropWhile(effect -> effect.instance().equals(held))

@@ -122,9 +122,10 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** For each instance, when a server has last seen it prepare or do work. */
     private final Map<String, Long> seenNanos = new LinkedHashMap<>();
 
-    /** For each connection and each kind of request, when the last open request has arrived. */
-    private final Map<String, Long> arrivalNanos = new LinkedHashMap<>();
+    /** For each instance, when it has last started. */
+    private final Map<String, Long> startNanos = new LinkedHashMap<>();
 
+    private final Arrivals arrivals = new Arrivals();
     private final List<Effect> effects = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final StaleWrites staleWrites = new StaleWrites();
@@ -171,6 +172,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized void inVain(Occurrence request) {
         noteInstance(request);
+        arrivals.end(request.request());
         staleWrites.add(request);
         request.stepNames().forEach(name -> add(name, Form.EMPTY_ANSWER, request, false));
     }
@@ -192,24 +194,29 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         if (role == RequestRole.READS || steps.size() == MOST_STEPS) {
             return;
         }
-        String request =
-                occurrence.request().peer() + " " + occurrence.request().api();
         if (isStep(occurrence, role)) {
-            steps.add(Step.now(occurrence, role, Optional.ofNullable(arrivalNanos.remove(request))));
-        } else if (occurrence.side() == FaultType.Side.BEFORE && arrivalNanos.size() < MOST_CLIENTS) {
-            arrivalNanos.put(request, System.nanoTime());
+            steps.add(Step.now(occurrence, role, arrivals.end(occurrence.request())));
+        } else if (occurrence.side() == FaultType.Side.BEFORE) {
+            arrivals.begin(occurrence.request(), System.nanoTime());
         }
     }
 
     private void noteInstance(Occurrence occurrence) {
         if (occurrence.hasNode() && occurrence.role() != RequestRole.IDLES) {
             occurrence.instance().ifPresent(instance -> seenNanos.put(instance.name(), System.nanoTime()));
+        } else if (occurrence.role() == RequestRole.STARTS) {
+            occurrence.instance().ifPresent(instance -> startNanos.put(instance.name(), System.nanoTime()));
         }
     }
 
     /** {@return whether a server has seen an instance prepare or do work after a time of {@link System#nanoTime}} */
     public synchronized boolean hasSeenSince(String instance, long nanos) {
         return seenNanos.getOrDefault(instance, nanos) - nanos > 0;
+    }
+
+    /** {@return whether an instance has started after a time of {@link System#nanoTime}} */
+    public synchronized boolean hasStartedSince(String instance, long nanos) {
+        return startNanos.getOrDefault(instance, nanos) - nanos > 0;
     }
 
     private void noteClient(Occurrence occurrence) {

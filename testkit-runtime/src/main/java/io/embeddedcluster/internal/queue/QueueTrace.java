@@ -174,6 +174,7 @@ final class QueueTrace {
                 .distinct()
                 .count();
         return "it came into " + queue + " " + EqualMessages.times(copies.size()) + ", and was delivered "
-                + EqualMessages.times(deliveryCount);
+                + EqualMessages.times(deliveryCount)
+                + (deliveryCount > copies.size() ? "; " + EqualMessages.REDELIVERY : "");
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Committed;
@@ -72,13 +73,15 @@ final class Deliveries {
         return possible.stream()
                 .flatMap(reader -> reader.repetition(record, firstMicros, micros, commits).stream())
                 .findFirst()
-                .map(again -> withFailedTransaction(again, record, firstMicros, micros))
+                .map(again -> again.with(failedTransaction(record, firstMicros, micros)
+                        .or(() -> abort(firstMicros, micros))
+                        .orElse(EqualMessages.REDELIVERY)))
                 .or(() -> sharers(record, micros).findFirst().map(group -> group.once(record, firstMicros, micros)))
                 .orElseGet(() -> fetchedOnce(record, fetches(record, micros).get(0), first));
     }
 
-    /** Adds a transaction that had the offset of the record between two effects, and that its producer has not asked to commit. */
-    private Reason withFailedTransaction(Reason again, InputRecord record, long firstMicros, long secondMicros) {
+    /** {@return a transaction that had the offset of the record between two effects, and that its producer has not asked to commit} */
+    private Optional<String> failedTransaction(InputRecord record, long firstMicros, long secondMicros) {
         return evidence.all(Committed.class)
                 .filter(commit -> commit.isTransactional()
                         && commit.partition().equals(record.log().partition())
@@ -92,13 +95,19 @@ final class Deliveries {
                         .findFirst()
                         .filter(TransactionEnded::isCommit)
                         .isEmpty())
-                .map(commit -> new Reason(
-                        again.text() + "; after the first effect, "
-                                + commit.call().client()
-                                + " sent this offset to a transaction that it has not committed, and an abort undoes no effect",
-                        again.group(),
-                        again.calls()))
-                .orElse(again);
+                .map(
+                        commit -> "after the first effect, " + commit.call().client()
+                                + " sent this offset to a transaction that it has not committed, and an abort undoes no effect");
+    }
+
+    private Optional<String> abort(long firstMicros, long secondMicros) {
+        return evidence.all(TransactionEnded.class)
+                .filter(end -> !end.isCommit()
+                        && end.call().beginMicros() > firstMicros
+                        && end.call().beginMicros() < secondMicros)
+                .findFirst()
+                .map(end -> "after the first effect, " + end.call().client()
+                        + " asked to abort its transaction, and an abort undoes no effect");
     }
 
     private static Reason onlyInLog(List<InputRecord> records) {

@@ -15,6 +15,10 @@ record Reason(String text, String group, List<Call> calls) {
         return new Reason(text, "", List.of(calls));
     }
 
+    Reason with(String clause) {
+        return new Reason(text + "; " + clause, group, calls);
+    }
+
     Reason inGroup(String id) {
         return new Reason(text, id, calls);
     }

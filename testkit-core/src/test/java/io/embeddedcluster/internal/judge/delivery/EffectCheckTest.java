@@ -48,7 +48,8 @@ class EffectCheckTest {
         only(past.findings(EXACTLY_ONCE))
                 .isEqualTo(
                         "BROKEN doubled-effect: \"order-7\" was shipped twice, at 10 ms and at 18 ms: consumer a fetched at 9 ms, but lost the partition in a"
-                                + " rebalance before it had committed; so consumer b, which got the partition at 13 ms, fetched again at 17 ms");
+                                + " rebalance before it had committed; so consumer b, which got the partition at 13 ms, fetched again at 17 ms;"
+                                + " any message can come again, so the application must recognize it");
         assertThat(past.findings(AT_LEAST_ONCE)).isEmpty();
     }
 
@@ -59,6 +60,15 @@ class EffectCheckTest {
         only(twiceAround(past -> {})).contains(words);
         only(twiceAround(past -> past.endTransaction(false))).contains(words);
         only(twiceAround(past -> past.endTransaction(true))).doesNotContain(words);
+    }
+
+    @Test
+    void aDoubledEffectNamesAnAbortBeforeTheOffsetCameIntoTheTransaction() {
+        Past past = orders("order-7").takeOver("a", 1, -1).fetch("a", 0, 1).ship("order-7");
+        past.endTransaction(false);
+
+        only(past.fetch("a", 0, 1).ship("order-7").findings(EXACTLY_ONCE))
+                .endsWith("asked to abort its transaction, and an abort undoes no effect");
     }
 
     private static List<Finding> twiceAround(Consumer<Past> endOfTransaction) {

@@ -137,7 +137,7 @@ class ShareCheckTest {
         assertThat(effects())
                 .singleElement()
                 .asString()
-                .endsWith(
+                .contains(
                         ": at 9 ms consumer x acquired offset 1 of orders-0, and asked to accept it at 18 ms,"
                                 + " but broker-1 answered INVALID_RECORD_STATE; at 15 ms consumer y acquired it again (delivery 2)");
     }

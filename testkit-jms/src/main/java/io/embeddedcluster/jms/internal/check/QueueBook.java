@@ -100,9 +100,10 @@ final class QueueBook {
                 "went from " + label + " to client " + step.client() + " again"
                         + (isRedelivered ? "" : ", without the flag JMSRedelivered") + ": "
                         + (earlier.term() == step.term()
-                                ? step.term() + " had no acknowledgement of client " + earlier.client()
-                                : earlier.term().ending() + " before it had " + (wasAcknowledged ? "stored the" : "an")
-                                        + " acknowledgement of client " + earlier.client()));
+                                ? step.term() + " had no final acknowledgement of client " + earlier.client()
+                                : earlier.term().ending() + " before it had "
+                                        + (wasAcknowledged ? "stored the" : "a final") + " acknowledgement of client "
+                                        + earlier.client()));
     }
 
     /** A message that one consumer gives back reaches the next consumer after younger messages. */

@@ -100,6 +100,13 @@ public final class RelayedConnection implements StreamHandler {
         traffic.unreadable();
     }
 
+    private EdgeRequest atEdge(Request request) {
+        if (request.atEdge == null) {
+            request.atEdge = atEdge(request.kind.name(), request.subjects);
+        }
+        return request.atEdge;
+    }
+
     private EdgeRequest atEdge(String api, SortedSet<RequestSubject> subjects) {
         return new EdgeRequest(api, client.peer(), clientId, 0, subjects, false);
     }
@@ -264,7 +271,7 @@ public final class RelayedConnection implements StreamHandler {
                 receipts.describe(request);
                 history.begin(nameInHistory(), request);
                 if (hasRules()) {
-                    steps.add(() -> new Gate().admit(atEdge(request.kind.name(), request.subjects)));
+                    steps.add(() -> new Gate().admit(atEdge(request)));
                 }
                 steps.add(() -> receipts.passes(request));
             }
@@ -291,7 +298,7 @@ public final class RelayedConnection implements StreamHandler {
     }
 
     private void release(Request request) {
-        replies.new Gate().release(atEdge(request.kind.name(), request.subjects));
+        replies.new Gate().release(atEdge(request));
     }
 
     private final class Replies extends Direction {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms.internal.wire;
 
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,10 @@ final class Request {
     /** Equal for all requests of one transaction; null outside of a transaction. */
     @Nullable
     Object transaction;
+
+    /** What the rules see on both sides of the request; null until they ask. */
+    @Nullable
+    EdgeRequest atEdge;
 
     Request(RequestKind kind, boolean wantsAnswer) {
         this.kind = kind;

@@ -160,7 +160,13 @@ final class LossFinder {
         if (write.position().branch().lastSeenMillis() >= promotion.millis()) {
             return loss(node, write, LossKind.CUT_OFF, " while it was cut off; " + successor, false);
         }
-        return loss(node, write, LossKind.NOT_REPLICATED, "; " + successor + ", without this write", false);
+        return loss(
+                node,
+                write,
+                LossKind.NOT_REPLICATED,
+                "; " + successor + ", without this write, and no WAIT had confirmed that " + promotion.node()
+                        + " has it",
+                false);
     }
 
     private Loss explainStart(NodeName node, AcknowledgedWrite write, Beginning start) {

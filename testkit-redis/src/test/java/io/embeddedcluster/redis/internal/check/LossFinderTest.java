@@ -91,7 +91,7 @@ class LossFinderTest {
         assertThat(loss.write().cause()).isEqualTo(LossKind.NOT_REPLICATED);
         assertThat(loss.write().story())
                 .isEqualTo("redis-1 acknowledged SET cart:7 at offset 1204; redis-2 was promoted at offset 904,"
-                        + " without this write");
+                        + " without this write, and no WAIT had confirmed that redis-2 has it");
     }
 
     @Test

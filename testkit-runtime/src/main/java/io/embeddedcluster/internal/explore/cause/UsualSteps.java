@@ -84,6 +84,11 @@ public record UsualSteps(Map<String, Set<String>> successors, Map<String, Intege
         Step next = ofInstance.after().get(0);
         return Optional.ofNullable(successors.get(last.kind()))
                 .filter(usual -> usual.size() == 1 && !usual.contains(next.kind()))
+                // Another thread of the instance can get a message in between.
+                .filter(usual -> ofInstance.after().stream()
+                        .filter(step -> !step.isReceipt())
+                        .limit(1)
+                        .noneMatch(step -> usual.contains(step.kind())))
                 .map(usual -> "after " + last.words() + ", the next handled step of " + ofInstance.actor() + " was "
                         + next.words() + " instead of " + usual.iterator().next());
     }

@@ -110,7 +110,7 @@ public record UsualWays(Set<Map<String, Integer>> ways) implements Serializable 
                 .flatMap(story -> story.steps().stream())
                 .sorted(Comparator.comparingLong(MessageStory.Step::micros))
                 .toList();
-        return Optional.of(name(equal) + " is missing in " + place + " (its whole way: "
+        return Optional.of(name(equal) + " is missing in " + place + " (steps on its way: "
                 + words(steps, MessageStory.Step::action) + ")");
     }
 

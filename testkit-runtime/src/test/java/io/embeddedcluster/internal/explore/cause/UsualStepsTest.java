@@ -33,6 +33,7 @@ class UsualStepsTest {
         assertThat(fixed.otherSuccessor(around(0, "CLAIM", "CLAIM")))
                 .hasValue("after CLAIM, the next handled step of shop was CLAIM instead of SEND");
         assertThat(fixed.otherSuccessor(around(0, "CLAIM", "SEND"))).isEmpty();
+        assertThat(fixed.otherSuccessor(around(0, "CLAIM", "FETCH", "SEND"))).isEmpty();
         assertThat(fixed.and(usual("CLAIM", "SET")).otherSuccessor(around(0, "CLAIM", "CLAIM")))
                 .isEmpty();
     }

@@ -58,7 +58,7 @@ class UsualWaysTest {
                 stored("a coat", "orders", 2));
 
         assertThat(PACKING.oddMessage(run, List.of(), PARCELS, List.of()))
-                .hasValue("\"a coat\" is missing in parcels (its whole way: sent to orders, then sent to parcels)");
+                .hasValue("\"a coat\" is missing in parcels (steps on its way: sent to orders, then sent to parcels)");
     }
 
     @Test
