@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.JvmHoldings;
 import io.embeddedcluster.fixture.KeyedLoad;
+import io.embeddedcluster.support.LiveHeap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ class ClusterSoakTest {
         AtomicLong seeds = new AtomicLong(Long.getLong("clusters.seed", 0));
         liveSideBySide(seeds, Duration.ofSeconds(20));
         Set<Thread> threadsBefore = JvmHoldings.threads();
-        long heapBefore = JvmHoldings.usedHeapBytes();
+        long heapBefore = LiveHeap.bytes();
         long filesBefore = JvmHoldings.openFiles();
 
         liveSideBySide(seeds, SPAN);
@@ -60,7 +61,7 @@ class ClusterSoakTest {
         assertThat(JvmHoldings.openFiles() - filesBefore)
                 .as("growth of open files")
                 .isLessThan(20);
-        assertThat(JvmHoldings.usedHeapBytes() - heapBefore)
+        assertThat(LiveHeap.bytes() - heapBefore)
                 .as("growth of the heap in bytes")
                 .isLessThan(HEAP_GROWTH_LIMIT_BYTES);
     }

@@ -3,7 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fixture.OtherJvm;
-import java.lang.management.ManagementFactory;
+import io.embeddedcluster.support.LiveHeap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
@@ -22,8 +22,7 @@ class HeapOfRecordsTest {
 
     @Test
     void replicasShareTheirRecordsAndFreeThemWithTheTopic() throws Exception {
-        assertThat(OtherJvm.run(
-                        Program.class, List.of(), "-Xmx512m", "-XX:MarkSweepDeadRatio=0", "-XX:TieredStopAtLevel=1"))
+        assertThat(OtherJvm.run(Program.class, List.of(), "-Xmx512m", "-XX:TieredStopAtLevel=1"))
                 .contains("shared and freed");
     }
 
@@ -35,17 +34,17 @@ class HeapOfRecordsTest {
             try (Cluster cluster =
                     Cluster.builder().brokers(3).topic("first", 1).start()) {
                 produce(cluster, "first", RECORD_BYTES); // loads the client
-                long before = usedBytes();
+                long before = LiveHeap.bytes();
                 cluster.createTopic(TopicSpec.of("large", 1, 3));
                 produce(cluster, "large", TOPIC_BYTES);
-                assertThat(usedBytes() - before).isBetween(TOPIC_BYTES * 8L / 10, TOPIC_BYTES * 13L / 10);
+                assertThat(LiveHeap.bytes() - before).isBetween(TOPIC_BYTES * 8L / 10, TOPIC_BYTES * 13L / 10);
 
                 cluster.deleteTopic("first"); // so that the followers stop to fetch
                 cluster.deleteTopic("large");
 
                 cluster.await()
                         .atMost(Duration.ofSeconds(20))
-                        .until("the records are freed", () -> usedBytes() - before < TOPIC_BYTES / 4);
+                        .until("the records are freed", () -> LiveHeap.bytes() - before < TOPIC_BYTES / 4);
                 System.out.println("shared and freed");
             }
         }
@@ -60,11 +59,6 @@ class HeapOfRecordsTest {
                     producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]));
                 }
             }
-        }
-
-        private static long usedBytes() {
-            ManagementFactory.getMemoryMXBean().gc();
-            return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.fixture.JvmHoldings;
+import io.embeddedcluster.support.LiveHeap;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,7 +42,7 @@ class ManyClustersTest {
             useOne();
         }
         Set<Thread> threadsBefore = JvmHoldings.threads();
-        long heapBefore = JvmHoldings.usedHeapBytes();
+        long heapBefore = LiveHeap.bytes();
         long directBefore = JvmHoldings.directBytes();
         long filesBefore = JvmHoldings.openFiles();
 
@@ -59,7 +60,7 @@ class ManyClustersTest {
         assertThat(JvmHoldings.directBytes() - directBefore)
                 .as("growth of direct memory in bytes")
                 .isLessThan(DIRECT_GROWTH_LIMIT_BYTES);
-        assertThat(JvmHoldings.usedHeapBytes() - heapBefore)
+        assertThat(LiveHeap.bytes() - heapBefore)
                 .as("growth of the heap in bytes")
                 .isLessThan(HEAP_GROWTH_LIMIT_BYTES);
         for (int port : lastPorts) {

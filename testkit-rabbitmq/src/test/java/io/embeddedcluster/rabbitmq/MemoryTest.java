@@ -8,6 +8,7 @@ import com.rabbitmq.client.Connection;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.support.LiveHeap;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -47,10 +48,10 @@ class MemoryTest {
             Channel channel = connection.createChannel();
             channel.txSelect();
             publish(channel, MESSAGES_OF_A_COMMIT);
-            long beforeBytes = usedBytes();
+            long beforeBytes = LiveHeap.bytes();
             publish(channel, count);
 
-            long bytes = (usedBytes() - beforeBytes) / count;
+            long bytes = (LiveHeap.bytes() - beforeBytes) / count;
             assertThat(bytes).isLessThanOrEqualTo(mostBytes);
         }
     }
@@ -62,17 +63,5 @@ class MemoryTest {
                 channel.txCommit();
             }
         }
-    }
-
-    /** A single collection can leave some garbage in its place. */
-    private static long usedBytes() {
-        long leastBytes = Long.MAX_VALUE;
-        for (int i = 0; i < 4; i++) {
-            System.gc();
-            leastBytes = Math.min(
-                    leastBytes,
-                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
-        }
-        return leastBytes;
     }
 }
