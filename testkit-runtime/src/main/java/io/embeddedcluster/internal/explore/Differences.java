@@ -44,6 +44,7 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                                 || baselines.first().atRest().messages().containsKey(name)
                         ? ofMessages(name, writes.getOrDefault(name, 0L), first.getOrDefault(name, 0L))
                         : ofSteps(
+                                baselines,
                                 atRest,
                                 (writes.containsKey(name)
                                                 ? atRest
@@ -63,11 +64,11 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     }
 
     /** A request counts if a server has handled it, whatever its answer was, and whether or not the client has got the answer. */
-    private static String ofSteps(Work work, Work.Steps example, long usual) {
+    private static String ofSteps(Baselines baselines, Work work, Work.Steps example, long usual) {
         String kind = example.kind();
         long count = work.count(kind);
         boolean isRequest = example.form() == Form.REQUEST;
-        String others = isRequest ? exceptions(work, example) : "";
+        String others = isRequest ? exceptions(baselines, work, example) : "";
         if (count == 0) {
             return kind + (isRequest ? " was never handled" : " never came") + others;
         }
@@ -76,9 +77,11 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         return kind + verb + numbers(count, usual) + others;
     }
 
-    /** A request with an empty answer is a kind of its own, and so is a statement that has failed. */
-    private static String exceptions(Work work, Work.Steps example) {
-        String others = work.steps().keySet().stream()
+    /** A request with an empty answer is a kind of its own, and so is a statement that has failed. Either side of a comparison can have them. */
+    private static String exceptions(Baselines baselines, Work work, Work.Steps example) {
+        String others = Stream.concat(Stream.of(work), baselines.both().map(Baseline::atRest))
+                .flatMap(run -> run.steps().keySet().stream())
+                .distinct()
                 .filter(kind -> kind.startsWith(example.moment() + " with an "))
                 .map(kind -> kind.substring(example.moment().length()))
                 .collect(Collectors.joining(" or"));
@@ -93,7 +96,7 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     /** The empty answers to a read are a kind of their own. */
     private String ofOwnSteps(Work.Steps example, long usual) {
         if (example.form() == Form.EMPTY_ANSWER || !example.isRead()) {
-            return ofSteps(work, example, usual);
+            return ofSteps(baselines, work, example, usual);
         }
         String kind = example.kind();
         return kind
@@ -242,7 +245,7 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         return namesOfNewDestinations()
                 .map(name -> work.messages().containsKey(name)
                         ? ofMessages(name, work.messagesOf(name).storedCount(), 0)
-                        : ofSteps(work, work.stepsOf(name), 0))
+                        : ofSteps(baselines, work, work.stepsOf(name), 0))
                 .toList();
     }
 

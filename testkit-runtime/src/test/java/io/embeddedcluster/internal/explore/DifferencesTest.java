@@ -41,6 +41,22 @@ class DifferencesTest {
     }
 
     @Test
+    void countSaysThatItLacksTheEmptyAnswersOfTheRunsWithoutFaults() {
+        Work usual = new Work(
+                Map.of(
+                        "EVAL",
+                        steps("EVAL", RequestRole.WRITES, 10),
+                        "EVAL with an empty answer",
+                        new Work.Steps("EVAL", Form.EMPTY_ANSWER, 99, RequestRole.WRITES, false, true)),
+                Map.of());
+        Work failed = new Work(Map.of("EVAL", steps("EVAL", RequestRole.WRITES, 5)), Map.of());
+
+        assertThat(numbers(usual, failed, Map.of()))
+                .containsExactly(
+                        "EVAL was handled only 5 times instead of 10, apart from requests with an empty answer");
+    }
+
+    @Test
     void topicThatNoFetchHasReadIsNamedWithItsMessages() {
         String fetch = "FETCH of topic orders";
         Work usual = new Work(
