@@ -52,6 +52,9 @@ public final class AdminTopics implements Topics {
     /** A broker can need this time to learn of a new topic. If it still does not know the topic then, another client has deleted it. */
     private static final Duration LAG_LIMIT = Duration.ofSeconds(3);
 
+    /** A new leader answers within this time, also on a busy machine. */
+    private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(10);
+
     private static final int NO_LEADER = -1;
 
     private final Replicas replicas;
@@ -92,11 +95,25 @@ public final class AdminTopics implements Topics {
         return names().map(this::describe);
     }
 
-    /** {@return the high watermark of a partition; empty if its leader does not answer} */
-    public Optional<Long> highWatermark(String topic, int number) {
+    /**
+     * Returns the high watermark of a partition; empty if its leader does not answer. The controller can give the lead to the preferred replica at any
+     * moment, and a new leader does not answer at first. The old leader then still has all records below the answer if it has stayed in sync.
+     *
+     * @param leader the broker that has led the partition a moment ago
+     */
+    public Optional<Long> highWatermark(int leader, String topic, int number) {
         TopicPartition partition = new TopicPartition(topic, number);
-        return Optional.ofNullable(leaders.ask(List.of(partition)).get(partition.toString()))
-                .map(Leadership::highWatermark);
+        Supplier<Optional<Long>> question =
+                () -> Optional.ofNullable(leaders.ask(List.of(partition)).get(partition.toString()))
+                        .map(Leadership::highWatermark);
+        Optional<Long> first = question.get();
+        if (first.isPresent() || !replicas.canAnswer(leader)) {
+            return first;
+        }
+        return Polling.ask("the leader of " + partition + " answers", HANDOVER_LIMIT, question, Optional::isPresent)
+                .filter(any -> describe(List.of(topic)).values().stream()
+                        .anyMatch(known ->
+                                ids(known.partitions().get(number).isr()).contains(leader)));
     }
 
     /** {@return the configs of a topic; empty if no broker answers} */

@@ -149,7 +149,7 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
         if (leader == PartitionImage.NO_LEADER || !servers.isResponsive(leader)) {
             throw noLeader.get();
         }
-        long end = topics.highWatermark(id.topic(), id.partition()).orElseThrow(noLeader);
+        long end = topics.highWatermark(leader, id.topic(), id.partition()).orElseThrow(noLeader);
         LogContent content = truth.content(leader, new TopicPartition(id.topic(), id.partition()))
                 .orElseThrow(noLeader);
         if (!content.damage().isEmpty()) {

@@ -141,7 +141,7 @@ final class RealTruth implements ClusterTruth {
     @Override
     public Optional<ReplicaLog> leaderLog(int broker, TopicPartition partition) {
         configs.computeIfAbsent(partition.topic(), name -> topics.config(name).orElse(null));
-        return topics.highWatermark(partition.topic(), partition.partition())
+        return topics.highWatermark(broker, partition.topic(), partition.partition())
                 .filter(end -> configs.containsKey(partition.topic()))
                 .map(end -> log(broker, partition, end))
                 .map(log -> new ReplicaLog(
