@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Knows when the open requests have reached their servers. A server that has several open requests of one kind on a connection shows the same object on
- * both sides of a request. Another server may describe the request anew, and then means the last request of this kind.
+ * both sides of a request. Another server may make a new object for the second side, and then means the last request of this kind.
  *
  * <p>Threading: one thread at a time.
  */

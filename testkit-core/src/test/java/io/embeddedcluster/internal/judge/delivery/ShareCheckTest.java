@@ -137,9 +137,9 @@ class ShareCheckTest {
         assertThat(effects())
                 .singleElement()
                 .asString()
-                .contains(
-                        ": at 9 ms consumer x acquired offset 1 of orders-0, and asked to accept it at 18 ms,"
-                                + " but broker-1 answered INVALID_RECORD_STATE; at 15 ms consumer y acquired it again (delivery 2)");
+                .endsWith(": at 9 ms consumer x acquired offset 1 of orders-0, and asked to accept it at 18 ms,"
+                        + " but broker-1 answered INVALID_RECORD_STATE; at 15 ms consumer y acquired it again (delivery 2);"
+                        + " any message can come again, so the application must recognize it");
     }
 
     @Test

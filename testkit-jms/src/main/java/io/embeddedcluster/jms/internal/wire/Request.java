@@ -24,7 +24,7 @@ final class Request {
     @Nullable
     Object transaction;
 
-    /** What the rules see on both sides of the request; null until they ask. */
+    /** The rules see this object on both sides of the request; null until they ask. */
     @Nullable
     EdgeRequest atEdge;
 

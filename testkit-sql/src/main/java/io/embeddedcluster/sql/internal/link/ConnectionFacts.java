@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Notes where a client may rely on a state that lasts only as long as one connection. Each fact is a part of the cause of a find. */
+/** A lock, a LISTEN and a transaction end with their connection, so this class notes their use. Each fact is a part of the cause of a find. */
 final class ConnectionFacts {
 
     private static final Pattern LOCK_OF_CONNECTION =
