@@ -10,9 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.opentest4j.TestAbortedException;
 
-/** A real Redis server without persistence, in a process of its own. Tests are skipped if it is not installed. */
+/** A real Redis server without persistence, in a process of its own. */
 final class RealRedis implements AutoCloseable {
 
     private final Path folder;
@@ -54,8 +53,8 @@ final class RealRedis implements AutoCloseable {
                     .redirectOutput(Redirect.to(folder.resolve("log").toFile()))
                     .start();
         } catch (IOException e) {
-            Files.delete(folder);
-            throw new TestAbortedException(command.get(0) + " is not installed", e);
+            deleteFolder();
+            throw new IOException(command.get(0) + " is not on the PATH; '.ci/run comparisons' installs it", e);
         }
     }
 
@@ -70,6 +69,10 @@ final class RealRedis implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.destroyForcibly().onExit().join();
+        deleteFolder();
+    }
+
+    private void deleteFolder() throws IOException {
         try (var files = Files.list(folder)) {
             for (Path file : files.toList()) {
                 Files.delete(file);

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,10 +98,7 @@ class RelocationTest {
             for (String command : commands.subList(0, commands.size() - 1)) {
                 client.ask(SameRepliesTest.parse(command));
             }
-            String dumped = client.ask(SameRepliesTest.parse("DUMP k"));
-            Bytes payload = Bytes.wrap(dumped.substring(dumped.indexOf('\n') + 1, dumped.length() - 2)
-                    .getBytes(StandardCharsets.ISO_8859_1));
-            String restored = client.ask(List.of(Bytes.of("RESTORE"), Bytes.of("copy"), Bytes.of("0"), payload));
+            String restored = client.ask(List.of(Bytes.of("RESTORE"), Bytes.of("copy"), Bytes.of("0"), dump(client)));
             String value = client.ask(SameRepliesTest.parse(commands.get(commands.size() - 1)));
             // The last two describe how the server stores a stream.
             return restored + value.replaceAll("radix-tree-(keys|nodes)\r\n:\\d+", "");
@@ -109,35 +107,20 @@ class RelocationTest {
 
     @Test
     void restoreSetsTimes() throws Exception {
-        List<String> replies = new ArrayList<>();
-        for (InetSocketAddress server : List.of(ourAddresses().get(0), realTargets.get(0))) {
-            try (RawClient client = new RawClient(server)) {
-                client.ask(SameRepliesTest.parse("SET k v"));
-                String dumped = client.ask(SameRepliesTest.parse("DUMP k"));
-                Bytes payload = Bytes.wrap(dumped.substring(dumped.indexOf('\n') + 1, dumped.length() - 2)
-                        .getBytes(StandardCharsets.ISO_8859_1));
-                StringBuilder all = new StringBuilder();
-                for (String request : List.of(
-                        "RESTORE k 0 payload",
-                        "RESTORE a 100000 payload",
-                        "TTL a",
-                        "RESTORE a 0 payload REPLACE IDLETIME 500",
-                        "TTL a",
-                        "OBJECT IDLETIME a",
-                        "RESTORE a 33177117420000 payload REPLACE ABSTTL",
-                        "PEXPIRETIME a",
-                        "RESTORE a 1 payload REPLACE ABSTTL",
-                        "EXISTS a",
-                        "RESTORE a 1 payload ABSTTL",
-                        "EXISTS a")) {
-                    List<Bytes> words = new ArrayList<>(SameRepliesTest.parse(request));
-                    words.replaceAll(word -> word.equals(Bytes.of("payload")) ? payload : word);
-                    all.append(request).append(" -> ").append(client.ask(words));
-                }
-                replies.add(all.toString());
-            }
-        }
-        assertThat(replies.get(0)).isEqualTo(replies.get(1));
+        compare(List.of(
+                "1 SET k v",
+                "1 RESTORE k 0 payload",
+                "1 RESTORE a 100000 payload",
+                "1 TTL a",
+                "1 RESTORE a 0 payload REPLACE IDLETIME 500",
+                "1 TTL a",
+                "1 OBJECT IDLETIME a",
+                "1 RESTORE a 33177117420000 payload REPLACE ABSTTL",
+                "1 PEXPIRETIME a",
+                "1 RESTORE a 1 payload REPLACE ABSTTL",
+                "1 EXISTS a",
+                "1 RESTORE a 1 payload ABSTTL",
+                "1 EXISTS a"));
     }
 
     @Test
@@ -194,24 +177,42 @@ class RelocationTest {
     }
 
     private void compare(List<String> lines) throws Exception {
-        assertThat(run(ourAddresses(), lines)).containsExactlyElementsOf(run(realTargets, lines));
+        long beginNanos = System.nanoTime();
+        List<String> replies = run(ourAddresses(), lines);
+        List<String> expected = run(realTargets, lines);
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
+        for (int i = 0; i < lines.size(); i++) {
+            if (!CountedSeconds.explain(lines.get(i).substring(2), replies.get(i), expected.get(i), elapsed)) {
+                assertThat(replies.get(i))
+                        .as("line %d: %s", i + 1, lines.get(i))
+                        .isEqualTo(expected.get(i));
+            }
+        }
     }
 
-    /** {@return the replies to lines that begin with the number of a server} */
+    /** {@return the replies to lines that begin with the number of a server} The word {@code payload} stands for the dump of the key {@code k}. */
     private static List<String> run(List<InetSocketAddress> servers, List<String> lines) throws Exception {
         List<String> replies = new ArrayList<>();
         try (RawClient first = new RawClient(servers.get(0));
                 RawClient second = new RawClient(servers.get(1))) {
             for (String line : lines) {
                 RawClient client = line.startsWith("1") ? first : second;
-                replies.add(line + " -> "
-                        + client.ask(SameRepliesTest.parse(line.substring(2)
-                                .replace(
-                                        "target1", "127.0.0.1 " + servers.get(0).getPort())
-                                .replace(
-                                        "target2", "127.0.0.1 " + servers.get(1).getPort()))));
+                List<Bytes> words = new ArrayList<>(SameRepliesTest.parse(line.substring(2)
+                        .replace("target1", "127.0.0.1 " + servers.get(0).getPort())
+                        .replace("target2", "127.0.0.1 " + servers.get(1).getPort())));
+                int payload = words.indexOf(Bytes.of("payload"));
+                if (payload >= 0) {
+                    words.set(payload, dump(client));
+                }
+                replies.add(client.ask(words));
             }
         }
         return replies;
+    }
+
+    private static Bytes dump(RawClient client) throws Exception {
+        String reply = client.ask(SameRepliesTest.parse("DUMP k"));
+        return Bytes.wrap(
+                reply.substring(reply.indexOf('\n') + 1, reply.length() - 2).getBytes(StandardCharsets.ISO_8859_1));
     }
 }

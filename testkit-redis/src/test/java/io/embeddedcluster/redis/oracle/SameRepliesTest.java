@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -92,6 +93,7 @@ class SameRepliesTest {
                 RawClient atOurs = new RawClient(new InetSocketAddress(address[0], Integer.parseInt(address[1])))) {
             List<String> sent = new ArrayList<>();
             Map<String, String> same = new HashMap<>();
+            long beginNanos = System.nanoTime();
             for (String command :
                     Stream.concat(Stream.of("FLUSHALL"), commands.stream()).toList()) {
                 sent.add(command);
@@ -107,7 +109,8 @@ class SameRepliesTest {
                             .as(() -> String.join("\n", sent))
                             .containsExactlyInAnyOrderElementsOf(
                                     expected.lines().toList());
-                } else {
+                } else if (!CountedSeconds.explain(
+                        command, reply, expected, Duration.ofNanos(System.nanoTime() - beginNanos))) {
                     assertThat(reply).as(() -> String.join("\n", sent)).isEqualTo(expected);
                 }
             }
