@@ -180,14 +180,14 @@ final class CauseLine {
         return steps.stream().filter(isWanted).toList();
     }
 
-    /** This question reads all logs and the whole history. */
+    /** This question reads all logs and the whole history. If the test has waited for a lost message, a doubled message would lead away from the loss. */
     private Optional<String> oddMessage() {
         Differences all = failed.differences();
         return all.baselines()
                 .usualWays()
                 .oddMessage(
                         Traces.stories(failed.trial().world()),
-                        all.steadyPlaces(),
+                        failed.hasWaited() && all.traces().hasLoss() ? List.of() : all.steadyPlaces(),
                         all.emptierPlaces(),
                         all.newFindings());
     }

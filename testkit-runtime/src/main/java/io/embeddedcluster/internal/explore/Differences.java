@@ -147,11 +147,6 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         return traces.givenUpCount() > baselines.least(run -> run.traces().givenUpCount());
     }
 
-    /** {@return whether the history has lost an acknowledged write or message} */
-    boolean hasLoss() {
-        return traces.findings().keySet().stream().anyMatch(name -> name.startsWith("lost-"));
-    }
-
     /** {@return the lists with a doubled effect, or with their usual effects in another order} */
     List<String> wrongEffects() {
         List<String> wrong = new ArrayList<>();
@@ -309,7 +304,7 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     List<String> otherNumbers(List<String> first) {
         Work usual = baselines.second().atRest();
         Stream<String> ofMessages = usual.messages().keySet().stream()
-                .filter(name -> (lacksMessages(name) && !hasLoss())
+                .filter(name -> (lacksMessages(name) && !traces.hasLoss())
                         || isSurplus(name, work.messagesOf(name).storedCount()))
                 .map(name -> ofMessages(
                         name,

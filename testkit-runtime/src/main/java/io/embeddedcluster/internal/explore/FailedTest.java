@@ -74,7 +74,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
                         .toList()));
         facts.put(Fact.LATE_WRITE_WON, differences.hasStaleWrite() && hits().allMatch(Hit::isOnlyOvertaken));
         facts.put(Fact.WRITE_REPEATED, times.mayHaveRepeatedWrite());
-        facts.put(Fact.READ_AFTER_LOSS, differences.hasLoss() && pauseBeforeFinalRead.isPresent());
+        facts.put(Fact.READ_AFTER_LOSS, differences.traces().hasLoss() && pauseBeforeFinalRead.isPresent());
         facts.put(
                 Fact.READ_AFTER_ERROR,
                 !missingWork.isEmpty()
@@ -88,7 +88,7 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(
                 Fact.DIVERTED,
                 !differences.newDestinations().isEmpty()
-                        && !differences.hasLoss()
+                        && !differences.traces().hasLoss()
                         && !hasBacklog
                         && !hasComeBack(missingWork));
         facts.put(

@@ -118,7 +118,10 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
         return shortened(text.split("\\.\\s|\\.$|\\R", 2)[0]);
     }
 
+    /** An assertion about a long list names the missing elements at its end. */
     private static String shortened(String line) {
-        return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "…" : line;
+        return line.length() > MOST_CHARS
+                ? line.substring(0, MOST_CHARS / 2) + " … " + line.substring(line.length() - MOST_CHARS / 2)
+                : line;
     }
 }

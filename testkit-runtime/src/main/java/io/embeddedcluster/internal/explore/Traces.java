@@ -53,13 +53,10 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
         Set<String> ofChecks = world.members().get(0).engine().effects().findings().stream()
                 .map(Finding::story)
                 .collect(Collectors.toSet());
-        Map<String, String> findings = new LinkedHashMap<>();
-        world.members().stream()
+        Map<String, String> findings = firstOfEachKind(world.members().stream()
                 .flatMap(member -> world.timeline().findingsOf(member, true).stream())
                 .filter(finding -> finding.status() != Finding.Status.UNKNOWN && !ofChecks.contains(finding.story()))
-                .sorted(Comparator.comparingLong(Finding::endMicros))
-                .forEach(finding -> findings.putIfAbsent(
-                        finding.name() + " " + Occurrence.general(finding.subject()), finding.story()));
+                .toList());
         findings.putAll(log.staleWrites());
         world.members()
                 .forEach(member -> member.adapter()
@@ -74,6 +71,30 @@ record Traces(Map<String, String> findings, Map<String, Shape> lists, List<Strin
                 world.members().stream()
                         .mapToLong(member -> member.adapter().givenUpCount())
                         .sum());
+    }
+
+    /** A consumer can have handled the first lost message before the loss, so its story says if further messages are lost. */
+    static Map<String, String> firstOfEachKind(List<Finding> all) {
+        return all.stream()
+                .sorted(Comparator.comparingLong(Finding::endMicros))
+                .collect(Collectors.groupingBy(
+                        finding -> finding.name() + " " + Occurrence.general(finding.subject()),
+                        LinkedHashMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), Traces::firstStory)));
+    }
+
+    private static String firstStory(List<Finding> ofOneKind) {
+        Finding first = ofOneKind.get(0);
+        return first.story() + (isLoss(first.name()) && ofOneKind.size() > 1 ? " (one of several losses)" : "");
+    }
+
+    /** {@return whether the history has lost an acknowledged write or message} */
+    boolean hasLoss() {
+        return findings.keySet().stream().anyMatch(Traces::isLoss);
+    }
+
+    private static boolean isLoss(String name) {
+        return name.startsWith("lost-");
     }
 
     /** {@return the ways of the messages; empty if the history is too long} */
