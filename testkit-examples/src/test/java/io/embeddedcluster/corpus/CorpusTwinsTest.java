@@ -20,7 +20,7 @@ class CorpusTwinsTest {
     void twinPasses(Class<?> entry) throws IOException {
         List<Throwable> failures = new ArrayList<>();
         for (int count = 0; count < Corpus.TRIES; count++) {
-            Outcome outcome = Outcome.of(entry, Variant.CORRECT, Map.of());
+            Outcome outcome = count == 0 ? Outcome.of(entry, Variant.CORRECT, Map.of()) : Outcome.ofLaterBuild(entry);
             Corpus.note(entry, Measure.TWIN_PASSES, outcome, outcome.failures().isEmpty());
             failures.addAll(outcome.failures());
         }

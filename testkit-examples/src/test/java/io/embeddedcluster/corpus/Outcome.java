@@ -17,6 +17,15 @@ record Outcome(EngineExecutionResults results) {
 
     /** @param parameters of a {@link PlainRun} or a {@link DefaultChaos}, which replace the first run in this JVM; empty for an exploration */
     static Outcome of(Class<?> entry, Variant variant, Map<String, String> parameters) {
+        return execute(entry, variant, parameters, false);
+    }
+
+    /** Explores a twin as a later build does, which begins with the unconfirmed failures and the untried cases of the last exploration. */
+    static Outcome ofLaterBuild(Class<?> entry) {
+        return execute(entry, Variant.CORRECT, Map.of(), true);
+    }
+
+    private static Outcome execute(Class<?> entry, Variant variant, Map<String, String> parameters, boolean goesOn) {
         // An application and its twin would share their Spring context.
         synchronized (entry) {
             EngineTestKit.Builder junit = EngineTestKit.engine("junit-jupiter")
@@ -25,7 +34,7 @@ record Outcome(EngineExecutionResults results) {
                     .configurationParameters(parameters)
                     .configurationParameters(
                             parameters.isEmpty() ? Map.of() : Map.of("embeddedcluster.explore.workers", "0"))
-                    .selectors(selectClass(ExplorationFiles.forget(entry)));
+                    .selectors(selectClass(goesOn ? entry : ExplorationFiles.forget(entry)));
             if (variant == Variant.WRONG || System.getProperty("corpus.further") != null) {
                 junit.configurationParameter(ExplorationSpec.BEYOND_PLAN, "true");
             }
