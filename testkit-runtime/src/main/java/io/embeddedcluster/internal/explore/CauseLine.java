@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Step;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.world.Instance;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,12 +61,13 @@ final class CauseLine {
     }
 
     private String reasonAndDifferences() {
-        List<String> differences = differences()
-                .distinct()
-                .filter(difference ->
-                        reason.filter(known -> known.contains(difference)).isEmpty())
-                .limit(MOST_DIFFERENCES)
-                .toList();
+        List<String> differences = new ArrayList<>();
+        for (String next : differences().toList()) {
+            if (differences.size() < MOST_DIFFERENCES
+                    && Stream.concat(reason.stream(), differences.stream()).noneMatch(told -> told.contains(next))) {
+                differences.add(next);
+            }
+        }
         if (differences.isEmpty()) {
             return reason.orElse(
                     failed.times().mayHaveRepeatedWrite()
