@@ -272,8 +272,18 @@ record Differences(Baselines baselines, Work work, Traces traces) {
                 .filter(kind -> baselines.most(run -> run.atRest().count(kind)) == 0
                         && !baselines.isBackground(kind)
                         && haveSameNames(kind))
-                .map(kind -> ofOwnSteps(work.stepsOf(kind), 0))
+                .map(kind -> ofOwnSteps(work.stepsOf(kind), 0) + longerName(kind))
                 .toList();
+    }
+
+    /** The name of a COMMIT lists the writes of its transaction. So a transaction that lacks a write is a new kind, although its words fit the usual kind too. */
+    private String longerName(String kind) {
+        List<String> words = List.of(kind.split(" "));
+        return baselines.second().atRest().steps().keySet().stream()
+                .filter(usual -> List.of(usual.split(" ")).containsAll(words))
+                .findFirst()
+                .map(usual -> ", apart from " + usual)
+                .orElse("");
     }
 
     private boolean isPollInVain(String kind) {

@@ -13,10 +13,13 @@ import org.junit.jupiter.api.Test;
 class DifferencesTest {
 
     private static List<String> numbers(Work usual, Work failed, Map<String, String> findings) {
+        return differences(usual, failed, findings).otherNumbers(List.of());
+    }
+
+    private static Differences differences(Work usual, Work failed, Map<String, String> findings) {
         Baseline run = new Baseline(
                 null, null, null, null, Map.of(), usual, 0, usual, null, null, null, null, "", List.of(), "", "", 0);
-        return new Differences(new Baselines(run, run), failed, new Traces(findings, Map.of(), List.of(), 0))
-                .otherNumbers(List.of());
+        return new Differences(new Baselines(run, run), failed, new Traces(findings, Map.of(), List.of(), 0));
     }
 
     private static Work stored(int count) {
@@ -54,6 +57,17 @@ class DifferencesTest {
         assertThat(numbers(usual, failed, Map.of()))
                 .containsExactly(
                         "EVAL was handled only 5 times instead of 10, apart from requests with an empty answer");
+    }
+
+    @Test
+    void commitThatLacksAWriteIsToldApartFromTheUsualCommit() {
+        String whole = "COMMIT after INSERT into paid and UPDATE account";
+        String part = "COMMIT after UPDATE account";
+        Work usual = new Work(Map.of(whole, steps(whole, RequestRole.WRITES, 10)), Map.of());
+        Work failed = new Work(Map.of(part, steps(part, RequestRole.WRITES, 1)), Map.of());
+
+        assertThat(differences(usual, failed, Map.of()).newSteps())
+                .containsExactly(part + " was handled once instead of never, apart from " + whole);
     }
 
     @Test
