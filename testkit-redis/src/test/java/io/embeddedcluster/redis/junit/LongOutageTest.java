@@ -48,14 +48,14 @@ class LongOutageTest {
         assertThat(summary(run(ImpatientTestCase.class, ONLY_WARN, ONLY_OUTAGES)))
                 .contains(
                         "deadline: long-outage [1]",
-                        "no node was reachable for 150 seconds",
+                        ", redis-1 was out of reach for 150 seconds",
                         "A plain test must wait for the time of the fault too");
     }
 
     @Test
     void consumerOfAnotherSystemMeetsAnOutageOfFiveMinutes() {
         assertThat(summary(run(ConsumerTestCase.class, ONLY_WARN, ONLY_OUTAGES + ",LPOP")))
-                .contains("deadline: very-long-outage", "no node was reachable for 330 seconds");
+                .contains("deadline: very-long-outage", ", store was out of reach for 330 seconds");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.catalog;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -126,6 +127,11 @@ public record FaultType(
     /** {@return a fault that only {@link #scheduledAs} can aim} */
     public static FaultType withoutMoment(String name) {
         return before(name, 9, "", anyOf()).with(Trait.ONLY_IN_SCHEDULES);
+    }
+
+    /** {@return the words of a story for all these nodes, which are the cluster of a request} The other clusters of a world stay unharmed. */
+    public static String wholeCluster(List<?> nodes) {
+        return nodes.size() > 1 ? "the cluster of {node}" : "{node}";
     }
 
     /** {@return a test for these names of requests} */

@@ -45,8 +45,8 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
                 FaultType.before(
                                 "outage-of-answers",
                                 6,
-                                "the nodes served their requests for " + LongFaults.words(LongFaults.OUTAGE)
-                                        + ", but all answers were lost",
+                                FaultType.wholeCluster(nodes.get()) + " served its requests for "
+                                        + LongFaults.words(LongFaults.OUTAGE) + ", but all answers were lost",
                                 REQUESTS)
                         .with(SPARES_INPUT, LASTS_LONG, HOLDS_TEST)
                         .does(this::loseAnswers));
@@ -93,7 +93,8 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
     }
 
     private FaultType outage(String name, String words, Duration length) {
-        return FaultType.before(name, 5, "no node was reachable for " + words, REQUESTS)
+        return FaultType.before(
+                        name, 5, FaultType.wholeCluster(nodes.get()) + " was out of reach for " + words, REQUESTS)
                 .decides(new Verdict.Drop())
                 .with(SPARES_INPUT, SUITS_START, SUITS_IDLE_TIME)
                 .does(context -> context.keep(List.of(faults.outage()), length));

@@ -55,7 +55,8 @@ record WorldOutages(Moments moments) {
         return Stream.of(FaultType.before(
                         "very-long-outage",
                         8,
-                        "no node was reachable for " + LongFaults.words(LongFaults.LONGEST),
+                        FaultType.wholeCluster(member.cluster().nodes()) + " was out of reach for "
+                                + LongFaults.words(LongFaults.LONGEST),
                         requests)
                 .onlyAt(any -> moments.lastReceipt()
                         .filter(receipt -> !receipt.member().equals(member))
