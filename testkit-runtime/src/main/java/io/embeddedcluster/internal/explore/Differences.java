@@ -82,10 +82,14 @@ record Differences(Baselines baselines, Work work, Traces traces) {
         String others = Stream.concat(Stream.of(work), baselines.both().map(Baseline::atRest))
                 .flatMap(run -> run.steps().keySet().stream())
                 .distinct()
-                .filter(kind -> kind.startsWith(example.moment() + " with an "))
+                .filter(kind -> isException(kind, example))
                 .map(kind -> kind.substring(example.moment().length()))
                 .collect(Collectors.joining(" or"));
         return others.isEmpty() ? "" : ", apart from requests" + others;
+    }
+
+    private static boolean isException(String kind, Work.Steps example) {
+        return kind.startsWith(example.moment() + " with an ");
     }
 
     private static String numbers(long count, long usual) {
@@ -280,7 +284,8 @@ record Differences(Baselines baselines, Work work, Traces traces) {
     private String longerName(String kind) {
         List<String> words = List.of(kind.split(" "));
         return baselines.second().atRest().steps().keySet().stream()
-                .filter(usual -> List.of(usual.split(" ")).containsAll(words))
+                .filter(usual -> !isException(usual, work.stepsOf(kind))
+                        && List.of(usual.split(" ")).containsAll(words))
                 .findFirst()
                 .map(usual -> ", apart from " + usual)
                 .orElse("");

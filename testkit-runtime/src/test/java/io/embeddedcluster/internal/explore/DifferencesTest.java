@@ -71,6 +71,19 @@ class DifferencesTest {
     }
 
     @Test
+    void newKindNamesTheUsualEmptyAnswersOnce() {
+        Work usual = new Work(
+                Map.of(
+                        "EVAL with an empty answer",
+                        new Work.Steps("EVAL", Form.EMPTY_ANSWER, 99, RequestRole.WRITES, false, true)),
+                Map.of());
+        Work failed = new Work(Map.of("EVAL", steps("EVAL", RequestRole.WRITES, 1)), Map.of());
+
+        assertThat(differences(usual, failed, Map.of()).newSteps())
+                .containsExactly("EVAL was handled once instead of never, apart from requests with an empty answer");
+    }
+
+    @Test
     void topicThatNoFetchHasReadIsNamedWithItsMessages() {
         String fetch = "FETCH of topic orders";
         Work usual = new Work(
