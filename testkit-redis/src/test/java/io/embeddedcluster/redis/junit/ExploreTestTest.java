@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -133,6 +134,40 @@ class ExploreTestTest {
                 };
             });
             world.await().atMost(Duration.ofSeconds(5)).until("the work is done", () -> done.count() > 0);
+        }
+    }
+
+    @Test
+    void exceptMayNameAFaultForWhichTheTestEndsTooSoon() throws IOException {
+        EngineExecutionResults results = run(EndsDuringItsEffectTestCase.class, WITHOUT_WORKERS);
+
+        assertThat(failures(results)).isEmpty();
+        assertThat(cases(results)).isNotEmpty().noneMatch(name -> name.contains("kill-instance-after"));
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class EndsDuringItsEffectTestCase {
+        private final CompletableFuture<String> order = new CompletableFuture<>();
+        private final CompletableFuture<String> mailed = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
+
+        @ExploreTest(except = "add-instance", seconds = 1)
+        void test(World world) {
+            world.application("mailer", 1, instance -> {
+                Consumer<String> mail = instance.guard("mailed", item -> {
+                    mailed.complete(item);
+                    answer.join();
+                });
+                new Thread(() -> mail.accept(order.join())).start();
+                return () -> {};
+            });
+            order.complete("coat");
+            world.await().until("the mail is sent", mailed::isDone);
+        }
+
+        @AfterEach
+        void answer() {
+            answer.complete(true);
         }
     }
 

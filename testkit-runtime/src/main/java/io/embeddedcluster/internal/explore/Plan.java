@@ -56,7 +56,7 @@ record Plan(List<Case> cases, List<Case> further) {
      * Plans the cases.
      *
      * @param skipsTime otherwise the plan has no long faults and no faults at a start, because the waits of the test would end during them
-     * @throws PlanException if there is no case, or if a name in {@code except} leaves out nothing
+     * @throws PlanException if there is no case, or if a name in {@code except} fits no fault and no moment of the test
      */
     static Plan of(Baselines baselines, List<String> except, boolean skipsTime) {
         List<Moment> moments = baselines.moments();
@@ -74,8 +74,12 @@ record Plan(List<Case> cases, List<Case> further) {
         }
         Plan whole = of(moments, baselines.momentsOfSetUp());
         for (String name : except) {
-            // Idle times and early starts come only in some explorations of a test.
-            boolean isOptional = FaultType.IDLE.contains(name) || FaultType.START.contains(name);
+            // Idle times, early starts and the end of the last step come only in some explorations of a test.
+            boolean isOptional = FaultType.IDLE.contains(name)
+                    || FaultType.START.contains(name)
+                    || moments.stream()
+                            .flatMap(Plan::allowed)
+                            .anyMatch(faultType -> faultType.name().contains(name));
             if (name.isBlank() || (!isOptional && whole.all().noneMatch(planned -> isNamed(planned, name)))) {
                 throw new PlanException(
                         "except: \"" + name + "\" (expected: a part of the name of a fault, or of one of the moments "
