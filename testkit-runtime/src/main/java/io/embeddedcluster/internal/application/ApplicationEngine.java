@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Runs the instances of one application as the nodes of a cluster. So they have the journal, the lanes, the splits and the schedules of any node. */
@@ -45,6 +46,7 @@ public final class ApplicationEngine extends LiveEngine {
     private final List<Thread> background = new CopyOnWriteArrayList<>();
     private final List<InstanceFailure> unreportedDeaths = new CopyOnWriteArrayList<>();
     private volatile Optional<StartWatcher> startWatcher = Optional.empty();
+    private volatile Predicate<InstanceFailure> takesFailureAtClose = failure -> false;
 
     /**
      * Begins without instances.
@@ -194,6 +196,11 @@ public final class ApplicationEngine extends LiveEngine {
         return deaths;
     }
 
+    /** {@link #close} throws a death that nobody has reported, or a {@code close()} that hangs, only if the taker refuses this failure. */
+    public void offerFailureAtClose(Predicate<InstanceFailure> taker) {
+        takesFailureAtClose = taker;
+    }
+
     @Override
     public String name() {
         return "application";
@@ -251,15 +258,21 @@ public final class ApplicationEngine extends LiveEngine {
                 Thread.currentThread().interrupt();
             }
         }
-        takeDeaths().stream().findFirst().ifPresent(death -> {
-            throw death;
-        });
-        instances.stream().filter(InstanceControl::hasThreads).findFirst().ifPresent(instance -> {
-            throw new IllegalStateException(
-                    "close() of " + instance.name() + " has not returned within "
-                            + DurationText.of(Incarnation.FORCE_LIMIT)
-                            + ", although its threads were interrupted (expected: a close() that ends the threads of the instance)");
-        });
+        Optional<InstanceFailure> failure = takeDeaths().stream().findFirst().or(this::hangingClose);
+        if (failure.isPresent() && !takesFailureAtClose.test(failure.get())) {
+            throw failure.get();
+        }
+    }
+
+    private Optional<InstanceFailure> hangingClose() {
+        return instances.stream()
+                .filter(InstanceControl::hasThreads)
+                .findFirst()
+                .map(instance -> new InstanceFailure(
+                        "close() of " + instance.name() + " has not returned within "
+                                + DurationText.of(Incarnation.FORCE_LIMIT)
+                                + ", although its threads were interrupted (expected: a close() that ends the threads of the instance)",
+                        null));
     }
 
     private final class Handle implements Application {

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.application;
 
 import org.jspecify.annotations.Nullable;
 
-/** A thread or the factory of an instance has thrown an exception, or the factory has not returned. */
+/** A thread or the factory of an instance has thrown an exception, or the factory or {@code close()} has not returned. */
 public final class InstanceFailure extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.host.UninterruptibleWait;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -82,27 +83,29 @@ final class ProgramRuns implements Runner, AutoCloseable {
     private String execute(Run run, long seed) {
         LaunchedWorld world = LaunchedWorld.start(systems, seed, false);
         running.add(world);
+        Optional<String> failure;
         try (world) {
-            return outcome(run, trials.apply(world));
+            failure = failureOf(run, trials.apply(world));
         } finally {
             running.remove(world);
         }
+        return failure.orElseGet(() -> run.outcome().wordsOfPassedRun());
     }
 
-    private String outcome(Run run, Trial trial) {
+    private Optional<String> failureOf(Run run, Trial trial) {
         try {
             run.execute(trial);
-            return run.outcome().wordsOfPassedRun();
+            return Optional.empty();
         } catch (Dismissal dismissal) {
-            return String.valueOf(dismissal.getMessage());
+            return Optional.of(String.valueOf(dismissal.getMessage()));
         } catch (Throwable failure) {
             hasFailed = true;
             Stream<Throwable> notes = Causes.of(failure)
                     .flatMap(each -> Stream.of(each.getSuppressed()))
                     .filter(Note.class::isInstance);
-            return Stream.concat(Stream.of(failure), notes)
+            return Optional.of(Stream.concat(Stream.of(failure), notes)
                     .map(each -> String.valueOf(each.getMessage()).strip())
-                    .collect(Collectors.joining("\n\n", "failed\n\n", "\n"));
+                    .collect(Collectors.joining("\n\n", "failed\n\n", "\n")));
         }
     }
 

@@ -145,7 +145,10 @@ final class FaultRun extends Run {
     @Override
     public Throwable afterFailedCleanup(Throwable failure) {
         if (outcome().hasPassed()) {
-            end(Outcome.withoutResult("the test has failed while it cleaned up: " + firstLine(failure.toString())));
+            end(Outcome.withoutResult(
+                    failure instanceof InstanceFailure late
+                            ? "an instance has failed after the test: " + late.story()
+                            : "the test has failed while it cleaned up: " + firstLine(failure.toString())));
         }
         return new Dismissal("the end of a run with faults has failed: " + failure);
     }
@@ -215,7 +218,6 @@ final class FaultRun extends Run {
         }
 
         private void awaitRetries() {
-
             armed.forEach(ArmedFault::awaitRest);
             new Rest(world.moments(), log).awaitRetries();
         }
@@ -230,6 +232,11 @@ final class FaultRun extends Run {
                     .sorted(Comparator.comparingLong(
                             fault -> fault.hit().orElseThrow().micros()))
                     .toList();
+        }
+
+        @Override
+        public JoinedWorld world() {
+            return world;
         }
 
         @Override

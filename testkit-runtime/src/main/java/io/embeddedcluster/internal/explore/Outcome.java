@@ -139,8 +139,11 @@ public final class Outcome implements Serializable {
         return run.hasFaults() ? ending != Ending.FAILED_OUTSIDE && ending != Ending.LOST : hasPassed();
     }
 
-    /** {@return how a run has ended that has not failed, in words} */
+    /** {@return how a run has ended that has thrown nothing, in words} An instance can still have failed afterwards. */
     public String wordsOfPassedRun() {
+        if (!hasPassed()) {
+            return Result.UNKNOWN.words() + ": " + text;
+        }
         return observed()
                 .map(seen -> Judge.suspect(new Evidence(seen.observation(), Set.of(), List.of())))
                 .map(Result.class::cast)

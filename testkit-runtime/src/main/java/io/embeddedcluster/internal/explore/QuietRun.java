@@ -127,6 +127,11 @@ public final class QuietRun extends Run {
         StepLog log = StepLog.begin(world.moments());
         return new Execution() {
             @Override
+            public JoinedWorld world() {
+                return world;
+            }
+
+            @Override
             public void testHasEnded() {
                 counter.close();
             }

@@ -19,6 +19,8 @@ public abstract class Run implements Serializable {
 
     /** The part of a run that needs its world. */
     interface Execution {
+        JoinedWorld world();
+
         /** The test method has returned or thrown. This method runs on the thread of the test, and does not wait. */
         void testHasEnded();
 
@@ -74,6 +76,11 @@ public abstract class Run implements Serializable {
             throw failure.orElseGet(() ->
                     new Dismissal("no cluster has run before the test method, and none has started on its thread"));
         }
+        begun.world()
+                .moments()
+                .applications()
+                .forEach(application ->
+                        application.offerFailureAtClose(late -> afterFailedCleanup(late) instanceof Dismissal));
         begun.finish(failure);
     }
 
@@ -86,7 +93,7 @@ public abstract class Run implements Serializable {
     abstract Execution prepare(Trial trial);
 
     /**
-     * Takes note that the test has failed while it cleaned up.
+     * Takes note that the test has failed while it cleaned up, or that an instance has failed after {@link #finish}.
      *
      * @return the exception with which the run must end instead
      */
