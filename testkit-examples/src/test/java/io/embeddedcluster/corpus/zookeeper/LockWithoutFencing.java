@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.StandardLockInternalsDriver;
 import org.apache.zookeeper.KeeperException;
 
 /**
@@ -36,7 +37,7 @@ class LockWithoutFencing extends Coordinated {
             return new Worker(
                     () -> {
                         work(10);
-                        InterProcessMutex lock = new InterProcessMutex(client, "/lock");
+                        InterProcessMutex lock = new InterProcessMutex(client, "/lock", new RepeatingDriver());
                         try {
                             if (issued.size() < ORDERS.size() && lock.acquire(1, TimeUnit.SECONDS)) {
                                 store.accept(issued.size());
@@ -52,5 +53,12 @@ class LockWithoutFencing extends Coordinated {
         world.await().until("ten numbers are issued", () -> issued.size() >= ORDERS.size());
         world.await().isRecovered();
         assertThat(issued).doesNotHaveDuplicates();
+    }
+
+    private static final class RepeatingDriver extends StandardLockInternalsDriver {
+        @Override
+        public String createsTheLock(CuratorFramework client, String path, byte[] data) throws Exception {
+            return untilCreated(() -> super.createsTheLock(client, path, data));
+        }
     }
 }

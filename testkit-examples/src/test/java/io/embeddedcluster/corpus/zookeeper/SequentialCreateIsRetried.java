@@ -19,11 +19,11 @@ class SequentialCreateIsRetried extends Coordinated {
     void eachJobIsQueuedOnce(Cluster cluster) throws Exception {
         try (CuratorFramework client = connect(cluster.quorumConnectString())) {
             for (String order : ORDERS) {
-                (isWrong
+                untilCreated(() -> (isWrong
                                 ? client.create().creatingParentsIfNeeded()
                                 : client.create().creatingParentsIfNeeded().withProtection())
                         .withMode(CreateMode.PERSISTENT_SEQUENTIAL)
-                        .forPath("/jobs/job-", order.getBytes(UTF_8));
+                        .forPath("/jobs/job-", order.getBytes(UTF_8)));
             }
 
             assertThat(client.getChildren().forPath("/jobs")).hasSameSizeAs(ORDERS);
