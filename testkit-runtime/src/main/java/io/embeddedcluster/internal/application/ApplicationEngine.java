@@ -196,7 +196,11 @@ public final class ApplicationEngine extends LiveEngine {
         return deaths;
     }
 
-    /** {@link #close} throws a death that nobody has reported, or a {@code close()} that hangs, only if the taker refuses this failure. */
+    /**
+     * Lets the caller handle a failure that this engine finds when it closes: an unreported death, or a {@code close()} that hangs.
+     *
+     * @param taker returns whether it has handled the failure; otherwise the engine throws the failure
+     */
     public void offerFailureAtClose(Predicate<InstanceFailure> taker) {
         takesFailureAtClose = taker;
     }
