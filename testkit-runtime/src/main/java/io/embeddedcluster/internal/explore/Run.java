@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.application.InstanceFailure;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
@@ -14,6 +15,7 @@ public abstract class Run implements Serializable {
 
     private final String name;
     private volatile Outcome outcome = Outcome.NOT_BEGUN;
+    private volatile boolean isOver;
     private long beginNanos;
     private transient volatile @Nullable Execution execution;
 
@@ -76,12 +78,17 @@ public abstract class Run implements Serializable {
             throw failure.orElseGet(() ->
                     new Dismissal("no cluster has run before the test method, and none has started on its thread"));
         }
-        begun.world()
-                .moments()
-                .applications()
-                .forEach(application ->
-                        application.offerFailureAtClose(late -> afterFailedCleanup(late) instanceof Dismissal));
+        begun.world().moments().applications().forEach(application -> application.offerFailureAtClose(this::takes));
         begun.finish(failure);
+    }
+
+    private boolean takes(InstanceFailure late) {
+        return !isOver && afterFailedCleanup(late) instanceof Dismissal;
+    }
+
+    /** Leaves all later failures of an application to the code that closes it. An application in a static field outlives this run. */
+    public final void markOver() {
+        isOver = true;
     }
 
     /** The clusters run, and the test method has not begun. */

@@ -68,6 +68,7 @@ final class NestedRun {
                     test.undeclared(), seed, () -> SecondJunit.execute(test.id(), parameters, inherited));
         } finally {
             RUNNING.remove(number);
+            run.markOver();
         }
         return nested;
     }
