@@ -58,4 +58,25 @@ class NextTestTest {
             assertThat(redis.node(1).isRunning()).isFalse();
         }
     }
+
+    @Nested
+    @EmbeddedRedis(cluster = false, config = "appendonly=no", history = true)
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    class StoryOfALoss {
+
+        @Test
+        void firstAWriteIsLost(RedisCluster redis, RedisClient jedis) {
+            jedis.set("cart", "coat");
+            redis.node(1).kill();
+            redis.node(1).start();
+
+            assertThat(redis.history().findings()).isNotEmpty();
+        }
+
+        @Test
+        void thenItIsStillLostButNoFindingOfThisTest(RedisCluster redis) {
+            assertThat(redis.lostWrites()).hasSize(1);
+            redis.history().requireNoFindings();
+        }
+    }
 }

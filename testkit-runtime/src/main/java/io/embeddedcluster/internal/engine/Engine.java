@@ -166,6 +166,9 @@ public interface Engine extends AutoCloseable {
     /** Called between two tests. The cluster no longer reports the losses of data and the findings that it reports now. */
     default void forgetEarlierTests() {}
 
+    /** Called between two tests that build on one another. The history no longer has the findings that it has now, but losses of data stay. */
+    default void forgetEarlierFindings() {}
+
     /** {@return random numbers that depend only on this seed and name} */
     RandomGenerator random(long seed, String name);
 

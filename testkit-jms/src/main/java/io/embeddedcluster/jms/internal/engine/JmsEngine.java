@@ -394,7 +394,7 @@ public final class JmsEngine extends LiveEngine {
     }
 
     @Override
-    protected void forgetLosses() {
+    protected void forgetOwnFindings() {
         history.forgetFindings();
     }
 

@@ -301,7 +301,7 @@ public final class NodesEngine extends RabbitEngine {
     }
 
     @Override
-    protected void forgetLosses() {
+    protected void forgetOwnFindings() {
         history.forgetFindings();
     }
 

@@ -224,7 +224,7 @@ public final class RocketMqEngine extends LiveEngine {
     }
 
     @Override
-    protected void forgetLosses() {
+    protected void forgetOwnFindings() {
         history.forgetFindings();
     }
 

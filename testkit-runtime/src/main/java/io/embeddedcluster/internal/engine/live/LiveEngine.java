@@ -106,9 +106,18 @@ public abstract class LiveEngine implements Engine {
 
     @Override
     public final void forgetEarlierTests() {
-        live.beginTest();
+        forgetEarlierFindings();
         forgetLosses();
     }
+
+    @Override
+    public final void forgetEarlierFindings() {
+        live.beginTest();
+        forgetOwnFindings();
+    }
+
+    /** Forgets the findings that this system keeps itself, as in a ledger. */
+    protected void forgetOwnFindings() {}
 
     /** Forgets the losses of data that the check of the cluster reports now. */
     protected void forgetLosses() {}

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit.cluster;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class FaultCleanup {
     private final NodeRecovery recovery;
     private int runningTests;
     private boolean haveTestsOverlapped;
-    private boolean followsOtherTest;
+    private Runnable forgetEarlierTests = () -> {};
     private List<Fault> older = List.of();
     private List<? extends ClusterNode> absentBefore = List.of();
 
@@ -34,9 +35,7 @@ public final class FaultCleanup {
         haveTestsOverlapped = runningTests > 0;
         if (runningTests++ == 0) {
             recovery.bringBack();
-            if (followsOtherTest) {
-                ClusterParts.of(cluster).engine().forgetEarlierTests();
-            }
+            forgetEarlierTests.run();
             older = cluster.faults().active();
             absentBefore = absent();
         }
@@ -53,7 +52,7 @@ public final class FaultCleanup {
     /**
      * Counts one test less. After the last test, removes the faults that the tests have left, and names the faults that never fired.
      *
-     * @param keepsNodes whether the next test expects the nodes as this test leaves them
+     * @param keepsNodes whether the next test expects the nodes and their data as this test leaves them
      */
     public synchronized void testEnds(boolean keepsNodes) {
         if (--runningTests == 0) {
@@ -61,7 +60,8 @@ public final class FaultCleanup {
                     .filter(fault -> !older.contains(fault))
                     .forEach(Fault::close);
             ClusterParts.of(cluster).active().reportEnded();
-            followsOtherTest = !keepsNodes;
+            Engine engine = ClusterParts.of(cluster).engine();
+            forgetEarlierTests = keepsNodes ? engine::forgetEarlierFindings : engine::forgetEarlierTests;
             if (!keepsNodes) {
                 recovery.bringBackLater(absent().stream()
                         .filter(node -> !absentBefore.contains(node))

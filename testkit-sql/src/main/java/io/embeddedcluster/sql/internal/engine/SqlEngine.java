@@ -184,7 +184,7 @@ public final class SqlEngine extends LiveEngine {
     }
 
     @Override
-    protected void forgetLosses() {
+    protected void forgetOwnFindings() {
         history.forgetFindings();
     }
 

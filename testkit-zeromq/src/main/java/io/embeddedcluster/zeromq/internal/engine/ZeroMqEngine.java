@@ -140,7 +140,7 @@ public final class ZeroMqEngine extends LiveEngine {
     }
 
     @Override
-    protected void forgetLosses() {
+    protected void forgetOwnFindings() {
         history.forgetFindings();
     }
 
