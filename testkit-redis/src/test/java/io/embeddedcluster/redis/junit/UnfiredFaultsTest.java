@@ -42,7 +42,7 @@ class UnfiredFaultsTest {
     private List<String> lines() {
         return printed.toString(StandardCharsets.UTF_8)
                 .lines()
-                .filter(line -> line.contains("never fired") || line.contains("injected no fault"))
+                .filter(line -> line.matches(".*(never fired|injected no fault|nothing to act on).*"))
                 .toList();
     }
 
@@ -95,6 +95,12 @@ class UnfiredFaultsTest {
                         line -> assertThat(line).contains("selected GET at", "loseAnswer()"),
                         line -> assertThat(line).contains("selected the moment INCR", "inject(fault)"),
                         line -> assertThat(line).contains("selected the schedule", "start()"));
+    }
+
+    @Test
+    void faultWithNothingToActOnGetsALine() {
+        assertThat(run("withoutTarget").getThrowable()).isEmpty();
+        assertThat(lines()).containsExactly("A fault had nothing to act on: expire-keys at EFFECT shipped, call 1");
     }
 
     @Test
@@ -162,6 +168,12 @@ class UnfiredFaultsTest {
             redis.faults().on(redis.nodes().get(0)).command("GET").once();
             world.faults().at("INCR").onCall(2);
             world.faults().schedule(1).killLeaders();
+        }
+
+        @Test
+        void withoutTarget(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
+            world.faults().at("EFFECT shipped").inject("expire-keys");
+            world.effects("shipped").add("coat");
         }
 
         @Test

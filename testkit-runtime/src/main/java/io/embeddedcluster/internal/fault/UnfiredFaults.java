@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * Reports the faults of one cluster that have tested nothing: faults that never fired, and chains of calls that lack their last call.
- * It speaks only at the end of a test or of the cluster, because a test can still ask a fault after it has closed the fault.
+ * It names them only at the end of a test or of the cluster, because a test can still ask a fault after it has closed the fault.
  *
  * <p>Threading: any thread.
  */
@@ -75,6 +75,13 @@ public final class UnfiredFaults {
 
     private synchronized List<Entry> snapshot() {
         return List.copyOf(entries);
+    }
+
+    /** Prints a line about a fault that has fired, but has tested nothing. */
+    public synchronized void printNow(String line) {
+        if (!isSilent) {
+            System.err.println(line);
+        }
     }
 
     /** Many tests have no logger, and scripts read the standard output of the stand-alone program. */

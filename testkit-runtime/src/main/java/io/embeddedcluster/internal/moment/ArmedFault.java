@@ -51,6 +51,7 @@ public final class ArmedFault implements Moments.Listener {
     private volatile @Nullable Hit hit;
     private volatile boolean isArmed = true;
     private volatile boolean hadTarget = true;
+    private volatile Runnable withoutTarget = () -> {};
     private volatile boolean wasCutShort;
     private volatile OptionalLong recoveredNanos = OptionalLong.empty();
     private volatile boolean wasCheckedEarly;
@@ -148,6 +149,11 @@ public final class ArmedFault implements Moments.Listener {
         return hadTarget;
     }
 
+    /** Runs a task on the thread of the fault if the fault finds nothing to act on. The caller must not have armed the fault yet. */
+    void whenWithoutTarget(Runnable task) {
+        withoutTarget = task;
+    }
+
     /** {@return whether the end of the test has ended the fault early} The fault must be closed. */
     public boolean wasCutShort() {
         return wasCutShort;
@@ -237,6 +243,9 @@ public final class ArmedFault implements Moments.Listener {
             int population = needsRecovery ? moments.population() : 0;
             faultType.action().ifPresent(action -> action.accept(held));
             hadTarget = held.hasTarget();
+            if (!hadTarget) {
+                withoutTarget.run();
+            }
             wasCutShort = held.wasCutShort();
             if (needsRecovery) {
                 held.release();

@@ -47,6 +47,8 @@ public record MomentInjector(Moments moments, ActiveFaults chain, String moment,
         }
         SeenMoments seen = new SeenMoments(aim);
         Runnable removal = moments.listen(seen);
+        // Such a fault fails no test, because a correction can remove its target, such as the lifetime of a key.
+        armed.whenWithoutTarget(() -> chain.unfired().printNow("A fault had nothing to act on: " + aim));
         Fault injected = armed.arm();
         chain.demandFiring(injected, seen::explain, removal);
         return injected;
