@@ -280,6 +280,32 @@ class EffectVerdictsTest {
     }
 
     @Test
+    void equalBytesInCollectionsAreEqualEffects() {
+        Effects<List<byte[]>> sent = cluster.effects("sent");
+        Effects<List<byte[]>> received = cluster.effects("received");
+        sent.add(List.of(bytes("ann"), bytes("a coat")));
+        received.add(List.of(bytes("ann"), bytes("a coat")));
+        received.check().happenedOnceFor(sent);
+
+        sent.add(List.of(bytes("ann"), bytes("a hat")));
+        assertThatThrownBy(() -> received.check().happenedOnceFor(sent))
+                .hasMessageStartingWith("missing-effect: \"[ann, a hat]\" was never received");
+    }
+
+    @Test
+    void effectsWhoseTextsHideTheirBytesLeaveTheResultUnknown() {
+        Effects<Map<String, byte[]>> sent = cluster.effects("sent");
+        Effects<Map<String, byte[]>> received = cluster.effects("received");
+        sent.add(Map.of("body", bytes("a coat")));
+        assertThatThrownBy(() -> received.check().happenedOnceFor(sent)).hasMessageStartingWith("missing-effect");
+
+        received.add(Map.of("body", bytes("a coat")));
+        assertThatThrownBy(() -> received.check().happenedOnceFor(sent))
+                .isInstanceOf(TestkitException.class)
+                .hasMessageContaining("needs a toString()");
+    }
+
+    @Test
     void recordsWithoutAKeyKeepNoOrder() {
         send("orders", null, bytes("a coat"));
         send("orders", null, bytes("a hat"));

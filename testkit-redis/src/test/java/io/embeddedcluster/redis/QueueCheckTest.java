@@ -7,6 +7,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.World;
@@ -64,6 +65,37 @@ class QueueCheckTest {
         client.lpop("jobs", 2).forEach(packed::add);
 
         packed.check().happenedOnceFor("jobs");
+    }
+
+    @Test
+    void jobThatAWorkerPutsBackTwiceMayBeOneJob(RedisClient shop) {
+        shop.rpush("jobs", "coat");
+        done.add(ask(worker -> {
+            worker.rpush("jobs", worker.lpop("jobs"));
+            worker.rpush("jobs", worker.lpop("jobs"));
+            return worker.lpop("jobs");
+        }));
+
+        assertThatThrownBy(() -> done.check().happenedOnceFor("jobs"))
+                .isInstanceOf(ClusterStateException.class)
+                .hasMessageContaining("it has 3 equal causes");
+    }
+
+    @Test
+    void orderOfNoEffectsIsUnknown() {
+        ask(client -> client.rpush("jobs", "coat", "hat"));
+
+        assertThatThrownBy(() -> done.check().inOrderPerKey("jobs"))
+                .isInstanceOf(ClusterStateException.class)
+                .hasMessageContaining("the effects done have no order, because the list is empty");
+    }
+
+    @Test
+    void errorNamesOnlyTheMisspelledQueue() {
+        ask(client -> client.rpush("jobs", "coat"));
+
+        assertThatThrownBy(() -> done.check().atLeastOnce("jobs", "mials"))
+                .hasMessageStartingWith("0 clusters have [mials] ");
     }
 
     @Test

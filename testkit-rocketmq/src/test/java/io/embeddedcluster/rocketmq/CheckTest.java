@@ -265,6 +265,21 @@ class CheckTest {
     }
 
     @Test
+    void messagesWithOneIdAreOneMessage() {
+        try (RocketMqCluster rocket = one().start();
+                World world = World.of(rocket)) {
+            Effects<String> shipped = world.effects("shipped");
+            for (int count = 0; count < 2; count++) {
+                client(rocket).send("a coat", 0, Map.of("UNIQ_KEY", "one id"));
+                shipped.add("a coat");
+            }
+
+            assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders"))
+                    .hasMessageContainingAll("doubled-effect", "it came into orders twice with one id");
+        }
+    }
+
+    @Test
     void equalMessagesOfTwoConnectionsLeaveTheResultUnknown() {
         try (RocketMqCluster rocket = one().start();
                 World world = World.of(rocket)) {

@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Compares the effects of one list with their causes. It judges only what has happened since the world began. Threading: one thread. */
 public final class CauseCheck {
@@ -98,6 +98,11 @@ public final class CauseCheck {
         return check.findings.isEmpty() ? check.judge() : check.findings;
     }
 
+    /** {@return why a check of the order of an empty list has no result} */
+    public static String withoutOrder(String list) {
+        return "the effects " + list + " have no order, because the list is empty (expected: at least one effect)";
+    }
+
     private void withoutCauses(String reason) {
         add(
                 UNMATCHED,
@@ -147,20 +152,29 @@ public final class CauseCheck {
                 .filter(cause -> cause.origin().isConfirmed() && !effects.containsKey(name))
                 .findFirst()
                 .filter(cause -> findings.size() < CheckResult.MAX_ANOMALIES) // a reason can read all events
-                .ifPresent(cause -> add(
-                        MISSING,
-                        Finding.Status.BROKEN,
-                        RecordText.quoted(name) + " was never " + query.list() + adviceOnNames(name)
-                                + reason(cause.whyNever()),
-                        cause.micros(),
-                        query.nowMicros()));
+                .ifPresent(cause -> incomparableEffect(name)
+                        .ifPresentOrElse(
+                                effect -> unmatched(
+                                        effect,
+                                        "its text does not show whether it belongs to " + RecordText.quoted(name)
+                                                + " (the check compares texts, so an effect needs a toString() that names its work)"),
+                                () -> add(
+                                        MISSING,
+                                        Finding.Status.BROKEN,
+                                        RecordText.quoted(name) + " was never " + query.list()
+                                                + reason(cause.whyNever()),
+                                        cause.micros(),
+                                        query.nowMicros())));
     }
 
-    private String adviceOnNames(String name) {
-        return Stream.concat(Stream.of(name), effects.keySet().stream().limit(1))
-                        .anyMatch(text -> text.matches("([\\w$]+\\.)*[A-Z][\\w$]*@[0-9a-f]{5,8}"))
-                ? " (the check compares texts, so an effect needs a toString() that names its work)"
-                : "";
+    /** {@return an effect without a cause that may belong to a name, because one of the two texts does not show its contents} */
+    private Optional<ReportedEffect> incomparableEffect(String name) {
+        boolean namesObject = ReportedEffect.namesObject(name);
+        return effects.values().stream()
+                .map(same -> same.get(0))
+                .filter(effect -> !causes.containsKey(effect.value())
+                        && (namesObject || ReportedEffect.namesObject(effect.value())))
+                .findFirst();
     }
 
     private static String reason(Supplier<String> why) {
@@ -204,6 +218,9 @@ public final class CauseCheck {
     private record Work(Cause cause, ReportedEffect effect, EqualMessages<Cause> equal, int effectCount) {}
 
     private void order() {
+        if (effects.isEmpty()) {
+            add(UNMATCHED, Finding.Status.UNKNOWN, withoutOrder(query.list()), query.sinceMicros(), query.nowMicros());
+        }
         List<Work> done = new ArrayList<>();
         effects.forEach((name, same) -> {
             EqualMessages<Cause> equal = equal(name);

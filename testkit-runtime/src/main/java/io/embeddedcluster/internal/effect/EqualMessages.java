@@ -1,10 +1,8 @@
 package io.embeddedcluster.internal.effect;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -14,8 +12,8 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>A message is a copy if it has the id of an earlier message, if a server has moved it, or if the message before it got no confirmation.
- *   <li>The other messages of one sender are separate messages, if no fault came between them.
- *   <li>Otherwise the history does not show whether an application has repeated a message.
+ *   <li>The other messages of the first sender are separate messages, if no fault came between them.
+ *   <li>Otherwise the history does not show whether an application has repeated a message. A later sender may have put the first message back.
  * </ul>
  *
  * @param messages without the copies, oldest first
@@ -50,7 +48,8 @@ public record EqualMessages<T>(List<T> messages, int leastCount, int dueCount) {
         }
         List<T> messages = new ArrayList<>();
         Set<Object> ids = new HashSet<>();
-        Map<Object, Integer> countsOfSenders = new HashMap<>();
+        Object firstSender = originOf.apply(stored.get(0)).sender();
+        int ofFirstSender = 0;
         boolean lacksConfirmation = false;
         for (T message : stored) {
             Origin origin = originOf.apply(message);
@@ -59,18 +58,16 @@ public record EqualMessages<T>(List<T> messages, int leastCount, int dueCount) {
                 lacksConfirmation &= origin.isMoved() || !origin.isConfirmed();
             } else {
                 messages.add(message);
-                countsOfSenders.merge(origin.sender(), 1, Integer::sum);
+                ofFirstSender += origin.sender().equals(firstSender) ? 1 : 0;
                 lacksConfirmation = !origin.isConfirmed();
             }
         }
-        int ofOneSender =
-                countsOfSenders.values().stream().max(Integer::compare).orElseThrow();
-        boolean isDisturbed = ofOneSender > 1
+        boolean isDisturbed = ofFirstSender > 1
                 && faults.hasFault(
                         originOf.apply(messages.get(0)).micros(),
                         originOf.apply(messages.get(messages.size() - 1)).micros());
         return new EqualMessages<>(
-                messages, isDisturbed ? 1 : ofOneSender, messages.size() - (lacksConfirmation ? 1 : 0));
+                messages, isDisturbed ? 1 : ofFirstSender, messages.size() - (lacksConfirmation ? 1 : 0));
     }
 
     /** {@return the end of a sentence about some effects, if they are certainly too few} */

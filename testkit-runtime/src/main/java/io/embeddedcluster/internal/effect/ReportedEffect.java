@@ -5,6 +5,9 @@ import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.history.RecordText;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * One thing that the application has done.
@@ -20,7 +23,9 @@ public record ReportedEffect(String thread, String list, String value, long micr
     /** Stands for the thread if a check has read the effect from a store. The effect has then happened at any time before its {@link #micros}. */
     public static final String STORE = "the query of a check";
 
-    /** {@return the text of an effect, however long it is} Bytes have the same text as in a message, and other arrays list their elements. */
+    private static final Pattern OBJECT_NAME = Pattern.compile("\\b[A-Z][\\w$]*;?@[0-9a-f]{5,8}(?![\\w.])");
+
+    /** {@return the text of an effect, however long it is} Bytes have the same text as in a message, also in a collection, and other arrays list their elements. */
     public static String textOf(Object effect) {
         if (effect instanceof byte[] bytes) {
             return RecordText.whole(ByteBuffer.wrap(bytes));
@@ -28,11 +33,22 @@ public record ReportedEffect(String thread, String list, String value, long micr
         if (effect instanceof ByteBuffer bytes) {
             return RecordText.whole(bytes);
         }
-        if (!effect.getClass().isArray()) {
-            return effect.toString();
+        if (effect.getClass().isArray()) {
+            String nested = Arrays.deepToString(new Object[] {effect});
+            return nested.substring(1, nested.length() - 1);
         }
-        String nested = Arrays.deepToString(new Object[] {effect});
-        return nested.substring(1, nested.length() - 1);
+        String text = effect.toString();
+        return effect instanceof Collection<?> parts && namesObject(text)
+                ? parts.stream()
+                        .map(part -> textOf(Objects.requireNonNullElse(part, "null")))
+                        .toList()
+                        .toString()
+                : text;
+    }
+
+    /** {@return whether a text has a part that {@link Object#toString} has written} Such a part can differ for equal contents. */
+    static boolean namesObject(String text) {
+        return OBJECT_NAME.matcher(text).find();
     }
 
     /** {@return the same effect on another clock} */

@@ -81,9 +81,9 @@ record Plan(List<Case> cases, List<Case> further) {
                             .flatMap(Plan::allowed)
                             .anyMatch(faultType -> faultType.name().contains(name));
             if (name.isBlank() || (!isOptional && whole.all().noneMatch(planned -> isNamed(planned, name)))) {
-                throw new PlanException(
-                        "except: \"" + name + "\" (expected: a part of the name of a fault, or of one of the moments "
-                                + moments.stream().map(Moment::name).toList() + ")");
+                throw new PlanException("except: \"" + name
+                        + "\" (expected: a part of the name of a fault that this test allows, or of one of the moments "
+                        + moments.stream().map(Moment::name).toList() + ")");
             }
         }
         return skipsTime

@@ -206,7 +206,7 @@ public final class QueueCheck implements MessageSources {
                                 naming.isPresent() ? name : send.fields(),
                                 origin(send),
                                 () -> trace.fate(send) + trace.forward(send, reading.events()),
-                                () -> trace.copies(send))))));
+                                () -> trace.copies(send, queues.hasIds()))))));
         causes.sort(Comparator.comparingLong(cause -> cause.origin().micros()));
         return CauseCheck.ofMessages(query, naming.isPresent(), causes, effects);
     }

@@ -162,8 +162,12 @@ final class QueueTrace {
         return "client " + event.client() + (event.group().isEmpty() ? "" : " of group " + event.group());
     }
 
-    /** {@return how often a message and its later copies were stored and delivered} */
-    String copies(QueueEvent send) {
+    /**
+     * Says how often a message and its later copies were stored and delivered.
+     *
+     * @param hasIds as {@link QueueCheck.Queues#hasIds}
+     */
+    String copies(QueueEvent send, boolean hasIds) {
         List<QueueEvent> copies = sends.stream()
                 .filter(other ->
                         other.micros() >= send.micros() && other.fields().equals(send.fields()))
@@ -173,7 +177,11 @@ final class QueueTrace {
                 .filter(QueueEvent::isDelivery)
                 .distinct()
                 .count();
-        return "it came into " + queue + " " + EqualMessages.times(copies.size()) + ", and was delivered "
+        boolean haveOneId = hasIds
+                && copies.size() > 1
+                && copies.stream().allMatch(copy -> copy.id().equals(send.id()));
+        return "it came into " + queue + " " + EqualMessages.times(copies.size()) + (haveOneId ? " with one id" : "")
+                + ", and was delivered "
                 + EqualMessages.times(deliveryCount)
                 + (deliveryCount > copies.size() ? "; " + EqualMessages.REDELIVERY : "");
     }

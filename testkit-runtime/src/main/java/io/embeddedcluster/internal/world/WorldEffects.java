@@ -241,8 +241,13 @@ final class WorldEffects<T> implements Effects<T> {
                         sources.stream().allMatch(cluster.engine().sources().orElseThrow()::has))
                 .toList();
         if (owners.size() != 1) {
+            List<String> unknown = sources.stream()
+                    .filter(source -> readable.stream()
+                            .noneMatch(cluster ->
+                                    cluster.engine().sources().orElseThrow().has(source)))
+                    .toList();
             throw new IllegalArgumentException(
-                    owners.size() + " clusters have " + sources
+                    owners.size() + " clusters have " + (unknown.isEmpty() ? sources : unknown)
                             + " (expected: topics of one cluster, or queues of one cluster that have had a message since the history began)");
         }
         return owners.get(0);

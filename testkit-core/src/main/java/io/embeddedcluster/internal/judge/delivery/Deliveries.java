@@ -193,6 +193,13 @@ final class Deliveries {
         if (!evidence.hasHistory()) {
             return onlyInLog(List.of(record));
         }
+        return readOfAborted(record, effect)
+                .orElseGet(() ->
+                        Reason.of("no consumer had fetched " + record + " with isolation.level=read_uncommitted"));
+    }
+
+    /** {@return how a consumer has got a record of an aborted transaction before an effect} */
+    Optional<Reason> readOfAborted(InputRecord record, Effect effect) {
         return fetches(record, effect.call().beginMicros()).stream()
                 .filter(fetch -> !fetch.isReadCommitted())
                 .findFirst()
@@ -207,9 +214,7 @@ final class Deliveries {
                                     ShareReader.acquired(delivery, record.toString())
                                             + "; a share group gets aborted records, unless it has the group config share.isolation.level=read_committed",
                                     delivery.call());
-                        }))
-                .orElseGet(() ->
-                        Reason.of("no consumer had fetched " + record + " with isolation.level=read_uncommitted"));
+                        }));
     }
 
     /** {@return when consumers have got two records, before the effect of the earlier record} */

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.EqualMessages.Origin;
 import io.embeddedcluster.internal.effect.Guarantee;
@@ -271,7 +272,12 @@ public final class EffectCheck {
     private Story doubled(List<Effect> same, List<InputRecord> valid) {
         Effect first = same.get(0);
         Effect second = same.get(1);
-        Reason reason = deliveries.whyTwice(valid, first, second);
+        Reason reason = recordsOf(first.value()).stream()
+                .filter(record -> record.fate() == BatchFate.ABORTED)
+                .flatMap(record -> deliveries.readOfAborted(record, second).stream())
+                .findFirst()
+                .map(read -> read.with("this record is equal, but its transaction was aborted"))
+                .orElseGet(() -> deliveries.whyTwice(valid, first, second));
         return reason.addTo(story(valid.get(0), first, second, repeated(same) + reason.text()));
     }
 
@@ -376,6 +382,11 @@ public final class EffectCheck {
 
     /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
     private void order() {
+        if (effects.isEmpty()) {
+            findings.unknown(
+                    FindingKind.UNMATCHED_EFFECT,
+                    () -> Story.of("", "", nowMicros, CauseCheck.withoutOrder(question.list())));
+        }
         Map<List<Object>, Done> furthest = new HashMap<>();
         for (Done done : firstEffectsOfKeys()) {
             Done ahead = furthest.get(lane(done.record()));
