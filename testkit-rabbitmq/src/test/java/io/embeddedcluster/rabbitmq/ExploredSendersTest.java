@@ -55,6 +55,13 @@ class ExploredSendersTest {
     }
 
     @Test
+    void exceptCanNameAFaultThatWouldOnlyHitTheInput() {
+        assertThat(summary(ExceptInputTestCase.class))
+                .containsPattern("PUBLISH of queue orders\n  left out, because the test itself.*nack")
+                .doesNotContain("block-publishers");
+    }
+
+    @Test
     void instanceMayReachItsClusterThroughALink() {
         assertThat(summary(LinkTestCase.class)).contains("EFFECT shipped by shipper");
     }
@@ -108,6 +115,22 @@ class ExploredSendersTest {
         long before = shipped.count();
         channel.basicPublish("", queue, null, queue.getBytes(UTF_8));
         world.await().until("the message to " + queue + " has come", () -> shipped.count() > before);
+    }
+
+    @EmbeddedRabbit(
+            nodes = 1,
+            queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "refunds")})
+    static class ExceptInputTestCase {
+        @ExploreTest(
+                seconds = 1,
+                except = {"lose-", "block-"})
+        void test(World world, ConnectionFactory factory, Channel shop) throws Exception {
+            Effects<String> shipped = world.effects("shipped");
+            Connection shipper = consume(factory, shipped);
+            try (shipper) {
+                send(world, shop, "orders", shipped);
+            }
+        }
     }
 
     @EmbeddedRabbit(

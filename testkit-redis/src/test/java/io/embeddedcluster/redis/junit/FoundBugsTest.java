@@ -183,6 +183,29 @@ class FoundBugsTest {
     }
 
     @Test
+    void lostMessageAndForgottenWriteAreTwoFindsAlthoughTheSameWorkIsUndone() {
+        assertThat(summary(run(OneGapTestCase.class, ONLY_WARN)).lines().filter(line -> line.startsWith("Fault: ")))
+                .anyMatch(line -> line.contains("LPOP"))
+                .anyMatch(line -> line.contains("SADD"))
+                .hasSize(2);
+    }
+
+    static class OneGapTestCase extends Shop {
+        @ExploreTest(except = {"close", "late", "outage", "restart", "loading", "then", "SCARD"})
+        void test(RedisCluster redis) {
+            every(
+                    Duration.ofMillis(100),
+                    client ->
+                            Optional.ofNullable(client.lpop("orders")).ifPresent(order -> client.sadd("paid", order)));
+            try (Jedis reader = connect()) {
+                redis.await()
+                        .atMost(Duration.ofSeconds(10))
+                        .until("all orders are paid", () -> reader.scard("paid") == ORDERS.size());
+            }
+        }
+    }
+
+    @Test
     void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
         assertThat(summary(run(SurplusTestCase.class, ONLY_WARN)))
                 .contains("  violation: kill-instance-after [2]", "EFFECT shipped came 5 times instead of 3");

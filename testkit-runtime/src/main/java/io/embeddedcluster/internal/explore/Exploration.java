@@ -82,7 +82,7 @@ public record Exploration(
                                 .map(further -> earlier.row(further, search.result(further)))
                                 .filter(row -> row.result() != Result.NOT_TRIED || row.triedAgo() > 0),
                         Plan.spared(baselines.moments()).stream()
-                                .filter(spec.shard()::has)
+                                .filter(planned -> spec.shard().has(planned) && isWanted(planned))
                                 .map(planned -> earlier.row(planned, CaseResult.of(Result.SPARED, ""))))
                 .flatMap(some -> some)
                 .toList();

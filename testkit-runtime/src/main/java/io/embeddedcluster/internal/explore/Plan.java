@@ -80,7 +80,10 @@ record Plan(List<Case> cases, List<Case> further) {
                     || moments.stream()
                             .flatMap(Plan::allowed)
                             .anyMatch(faultType -> faultType.name().contains(name));
-            if (name.isBlank() || (!isOptional && whole.all().noneMatch(planned -> isNamed(planned, name)))) {
+            if (name.isBlank()
+                    || (!isOptional
+                            && Stream.concat(whole.all(), spared(moments).stream())
+                                    .noneMatch(planned -> isNamed(planned, name)))) {
                 throw new PlanException("except: \"" + name
                         + "\" (expected: a part of the name of a fault that this test allows, or of one of the moments "
                         + moments.stream().map(Moment::name).toList() + ")");
@@ -142,7 +145,7 @@ record Plan(List<Case> cases, List<Case> further) {
         return varied.stream().sorted(BY_RANK).map(Ranked::planned);
     }
 
-    /** {@return one case for each fault that the exploration leaves out, because it would hit the input of the test} */
+    /** {@return one case for each fault that the exploration leaves out, because it may hit the input of the test} */
     static List<Case> spared(List<Moment> moments) {
         return moments.stream()
                 .flatMap(moment -> moment.faultTypes().stream()

@@ -177,7 +177,7 @@ public record Summary(
             if (result.category() == Result.Category.UNKNOWN) {
                 lines.add("  " + some.size() + " unknown: " + result.words());
             } else if (result == Result.SPARED) {
-                lines.add("  " + some.size() + " not tried on purpose, because they would hit the input of the test");
+                lines.add("  " + some.size() + " not tried on purpose, because they may hit the input of the test");
             }
         });
         if (isWithoutResult()) {
