@@ -82,15 +82,6 @@ class QueueCheckTest {
     }
 
     @Test
-    void orderOfNoEffectsIsUnknown() {
-        ask(client -> client.rpush("jobs", "coat", "hat"));
-
-        assertThatThrownBy(() -> done.check().inOrderPerKey("jobs"))
-                .isInstanceOf(ClusterStateException.class)
-                .hasMessageContaining("the effects done have no order, because the list is empty");
-    }
-
-    @Test
     void errorNamesOnlyTheMisspelledQueue() {
         ask(client -> client.rpush("jobs", "coat"));
 

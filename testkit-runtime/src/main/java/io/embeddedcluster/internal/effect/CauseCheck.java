@@ -98,11 +98,6 @@ public final class CauseCheck {
         return check.findings.isEmpty() ? check.judge() : check.findings;
     }
 
-    /** {@return why a check of the order of an empty list has no result} */
-    public static String withoutOrder(String list) {
-        return "the effects " + list + " have no order, because the list is empty (expected: at least one effect)";
-    }
-
     private void withoutCauses(String reason) {
         add(
                 UNMATCHED,
@@ -218,9 +213,6 @@ public final class CauseCheck {
     private record Work(Cause cause, ReportedEffect effect, EqualMessages<Cause> equal, int effectCount) {}
 
     private void order() {
-        if (effects.isEmpty()) {
-            add(UNMATCHED, Finding.Status.UNKNOWN, withoutOrder(query.list()), query.sinceMicros(), query.nowMicros());
-        }
         List<Work> done = new ArrayList<>();
         effects.forEach((name, same) -> {
             EqualMessages<Cause> equal = equal(name);

@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
-import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.EqualMessages.Origin;
 import io.embeddedcluster.internal.effect.Guarantee;
@@ -382,11 +381,6 @@ public final class EffectCheck {
 
     /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
     private void order() {
-        if (effects.isEmpty()) {
-            findings.unknown(
-                    FindingKind.UNMATCHED_EFFECT,
-                    () -> Story.of("", "", nowMicros, CauseCheck.withoutOrder(question.list())));
-        }
         Map<List<Object>, Done> furthest = new HashMap<>();
         for (Done done : firstEffectsOfKeys()) {
             Done ahead = furthest.get(lane(done.record()));

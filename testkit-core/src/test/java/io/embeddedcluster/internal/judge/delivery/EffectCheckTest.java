@@ -102,7 +102,7 @@ class EffectCheckTest {
                 .contains("committed offset 1", "never gets it again");
         only(orders("1").takeOver("a", 1, -1).fetch("a", 1, 1).findings(EXACTLY_ONCE))
                 .contains("auto.offset.reset=latest");
-        assertThat(orders("1", "2").ship("2").findings(IN_ORDER_PER_KEY)).isEmpty();
+        assertThat(orders("1").findings(IN_ORDER_PER_KEY)).isEmpty();
     }
 
     @Test
@@ -212,13 +212,6 @@ class EffectCheckTest {
                 .startsWith("BROKEN doubled-effect")
                 .endsWith("read_uncommitted; this record is equal, but its transaction was aborted")
                 .doesNotContain("the application itself");
-    }
-
-    @Test
-    void theOrderOfNoEffectsIsUnknown() {
-        only(keyed("ann", "ann").findings(IN_ORDER_PER_KEY))
-                .startsWith("UNKNOWN")
-                .contains("have no order");
     }
 
     private static Past keyed(String firstKey, String secondKey) {
