@@ -43,22 +43,17 @@ class ExploredSendersTest {
     }
 
     @Test
-    void injectedChannelIsTheTestsAlthoughItSendsLate() {
+    void injectedChannelIsTheTestsAlthoughItSendsLateAndExceptCanNameItsFaults() {
         assertThat(summary(LateChannelTestCase.class))
-                .containsPattern("PUBLISH of queue refunds\n  left out, because the test itself.*nack");
+                .containsPattern("PUBLISH of queue orders\n  left out, because the test itself.*nack")
+                .containsPattern("PUBLISH of queue refunds\n  left out, because the test itself.*nack")
+                .doesNotContain("block-publishers");
     }
 
     @Test
     void connectionThatTheTestOpensLateIsTheTests() {
         assertThat(summary(LateConnectionTestCase.class))
                 .containsPattern("PUBLISH of queue refunds\n  left out, because the test itself.*nack");
-    }
-
-    @Test
-    void exceptCanNameAFaultThatWouldOnlyHitTheInput() {
-        assertThat(summary(ExceptInputTestCase.class))
-                .containsPattern("PUBLISH of queue orders\n  left out, because the test itself.*nack")
-                .doesNotContain("block-publishers");
     }
 
     @Test
@@ -120,24 +115,11 @@ class ExploredSendersTest {
     @EmbeddedRabbit(
             nodes = 1,
             queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "refunds")})
-    static class ExceptInputTestCase {
+    static class LateChannelTestCase {
+        /** The fault block-publishers would only hit the input of this test. */
         @ExploreTest(
                 seconds = 1,
                 except = {"lose-", "block-"})
-        void test(World world, ConnectionFactory factory, Channel shop) throws Exception {
-            Effects<String> shipped = world.effects("shipped");
-            Connection shipper = consume(factory, shipped);
-            try (shipper) {
-                send(world, shop, "orders", shipped);
-            }
-        }
-    }
-
-    @EmbeddedRabbit(
-            nodes = 1,
-            queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "refunds")})
-    static class LateChannelTestCase {
-        @ExploreTest(seconds = 1, except = "lose-")
         void test(World world, ConnectionFactory factory, Channel shop, Channel support) throws Exception {
             Effects<String> shipped = world.effects("shipped");
             Connection shipper = consume(factory, shipped);

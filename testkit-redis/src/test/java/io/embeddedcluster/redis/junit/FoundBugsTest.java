@@ -160,7 +160,11 @@ class FoundBugsTest {
 
     @Test
     void twoBugsBehindOneWaitAreTwoFinds() {
-        assertThat(explore(TwoBugsTestCase.class).lines().filter(line -> line.startsWith("Fault: ")))
+        assertFindsOfPopAndAdd(explore(TwoBugsTestCase.class));
+    }
+
+    private static void assertFindsOfPopAndAdd(String summary) {
+        assertThat(summary.lines().filter(line -> line.startsWith("Fault: ")))
                 .anyMatch(line -> line.contains("LPOP"))
                 .anyMatch(line -> line.contains("SADD"))
                 .hasSize(2);
@@ -184,10 +188,7 @@ class FoundBugsTest {
 
     @Test
     void lostMessageAndForgottenWriteAreTwoFindsAlthoughTheSameWorkIsUndone() {
-        assertThat(summary(run(OneGapTestCase.class, ONLY_WARN)).lines().filter(line -> line.startsWith("Fault: ")))
-                .anyMatch(line -> line.contains("LPOP"))
-                .anyMatch(line -> line.contains("SADD"))
-                .hasSize(2);
+        assertFindsOfPopAndAdd(summary(run(OneGapTestCase.class, ONLY_WARN)));
     }
 
     static class OneGapTestCase extends Shop {

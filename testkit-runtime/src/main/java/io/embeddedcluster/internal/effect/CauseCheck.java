@@ -147,19 +147,25 @@ public final class CauseCheck {
                 .filter(cause -> cause.origin().isConfirmed() && !effects.containsKey(name))
                 .findFirst()
                 .filter(cause -> findings.size() < CheckResult.MAX_ANOMALIES) // a reason can read all events
-                .ifPresent(cause -> incomparableEffect(name)
-                        .ifPresentOrElse(
-                                effect -> unmatched(
-                                        effect,
-                                        "its text does not show whether it belongs to " + RecordText.quoted(name)
-                                                + " (the check compares texts, so an effect needs a toString() that names its work)"),
-                                () -> add(
-                                        MISSING,
-                                        Finding.Status.BROKEN,
-                                        RecordText.quoted(name) + " was never " + query.list()
-                                                + reason(cause.whyNever()),
-                                        cause.micros(),
-                                        query.nowMicros())));
+                .ifPresent(this::reportMissing);
+    }
+
+    private void reportMissing(Cause cause) {
+        String name = RecordText.quoted(cause.name());
+        Optional<ReportedEffect> candidate = incomparableEffect(cause.name());
+        if (candidate.isPresent()) {
+            unmatched(
+                    candidate.get(),
+                    "its text does not show whether it belongs to " + name
+                            + " (the check compares texts, so an effect needs a toString() that names its work)");
+        } else {
+            add(
+                    MISSING,
+                    Finding.Status.BROKEN,
+                    name + " was never " + query.list() + reason(cause.whyNever()),
+                    cause.micros(),
+                    query.nowMicros());
+        }
     }
 
     /** {@return an effect without a cause that may belong to a name, because one of the two texts does not show its contents} */

@@ -61,8 +61,8 @@ public record Exploration(
         Plan.requireOwnAddresses(baselines);
         boolean skipsTime = calibrated.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME;
         Plan whole = Plan.of(baselines, spec.except(), skipsTime);
-        Plan plan = new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further())
-                .only(planned -> spec.shard().has(planned) && isWanted(planned));
+        Plan plan =
+                new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further()).only(this::isWantedInShard);
         progress.accept("Exploring " + spec.test() + ": a plan of "
                 + Summary.number(plan.cases().size(), "case") + ", "
                 + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
@@ -82,7 +82,7 @@ public record Exploration(
                                 .map(further -> earlier.row(further, search.result(further)))
                                 .filter(row -> row.result() != Result.NOT_TRIED || row.triedAgo() > 0),
                         Plan.spared(baselines.moments()).stream()
-                                .filter(planned -> spec.shard().has(planned) && isWanted(planned))
+                                .filter(this::isWantedInShard)
                                 .map(planned -> earlier.row(planned, CaseResult.of(Result.SPARED, ""))))
                 .flatMap(some -> some)
                 .toList();
@@ -121,6 +121,10 @@ public record Exploration(
         return Optional.of("This test has no fault or moment for these names of " + ExplorationSpec.EXCEPT + ": "
                         + String.join(", ", idle) + ".")
                 .filter(any -> !idle.isEmpty());
+    }
+
+    private boolean isWantedInShard(Case planned) {
+        return spec.shard().has(planned) && isWanted(planned);
     }
 
     private boolean isWanted(Case planned) {

@@ -199,12 +199,13 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
 
     /** {@return a text that is equal for two failures only if they leave the same work undone, after faults of the same part of the world} A lost message and a forgotten write are different bugs. */
     String signature() {
+        boolean isStall = hasWaited();
         return String.join(
                 "|",
                 trial.symptom(exception),
                 hits().map(Hit::part).distinct().collect(Collectors.joining()),
-                hasWaited() ? differences.missingWork().stream().findFirst().orElse("") : "",
-                Boolean.toString(hasWaited() && !differences.backlogs().isEmpty()),
-                Boolean.toString(hasWaited() && differences.traces().hasLoss()));
+                isStall ? differences.missingWork().stream().findFirst().orElse("") : "",
+                Boolean.toString(isStall && !differences.backlogs().isEmpty()),
+                Boolean.toString(isStall && differences.traces().hasLoss()));
     }
 }

@@ -73,6 +73,7 @@ record Plan(List<Case> cases, List<Case> further) {
                     "the test has no moment for a fault (expected: an application that sends requests to a cluster or a link while the test method runs)");
         }
         Plan whole = of(moments, baselines.momentsOfSetUp());
+        List<Case> known = Stream.concat(whole.all(), spared(moments).stream()).toList();
         for (String name : except) {
             // Idle times, early starts and the end of the last step come only in some explorations of a test.
             boolean isOptional = FaultType.IDLE.contains(name)
@@ -80,10 +81,7 @@ record Plan(List<Case> cases, List<Case> further) {
                     || moments.stream()
                             .flatMap(Plan::allowed)
                             .anyMatch(faultType -> faultType.name().contains(name));
-            if (name.isBlank()
-                    || (!isOptional
-                            && Stream.concat(whole.all(), spared(moments).stream())
-                                    .noneMatch(planned -> isNamed(planned, name)))) {
+            if (name.isBlank() || (!isOptional && known.stream().noneMatch(planned -> isNamed(planned, name)))) {
                 throw new PlanException("except: \"" + name
                         + "\" (expected: a part of the name of a fault that this test allows, or of one of the moments "
                         + moments.stream().map(Moment::name).toList() + ")");
