@@ -1,18 +1,20 @@
 package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.support.SharedClientSaga;
+import io.embeddedcluster.support.Summaries;
+import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,8 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.platform.engine.reporting.ReportEntry;
-import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** An exploration separates the sends of the test from the sends of the application, also on one topic. */
 @Timeout(600)
@@ -38,19 +38,8 @@ class ExploredSendersTest {
             "\n  left out, because the test itself seems to send this message.*refuse-records";
 
     private static String summary(Class<?> testCase) {
-        return EngineTestKit.engine("junit-jupiter")
-                .configurationParameter("embeddedcluster.explore.fail", "none")
-                .configurationParameter(
-                        "embeddedcluster.explore.except", "lose-,close-,late-,outage,restart-,member,then")
-                .selectors(selectClass(ExplorationFiles.forget(testCase)))
-                .execute()
-                .allEvents()
-                .reportingEntryPublished()
-                .stream()
-                .map(event -> event.getRequiredPayload(ReportEntry.class)
-                        .getKeyValuePairs()
-                        .getOrDefault("exploration", ""))
-                .collect(Collectors.joining());
+        return Summaries.of(
+                testCase, Map.of("fail", "none", "except", "lose-,close-,late-,outage,restart-,member,then"));
     }
 
     private static void requireOnlyTheServiceIsBlamed(Class<?> testCase) {
@@ -78,6 +67,15 @@ class ExploredSendersTest {
     @Test
     void producerThatSendsAfterAWaitOfTheTestIsTheTests() {
         requireOnlyTheServiceIsBlamed(LateProducerTestCase.class);
+    }
+
+    @Test
+    void serviceIsBlamedAlthoughItSendsWithTheProducerOfTheTest() {
+        assertThat(summary(SharedProducerTestCase.class))
+                .contains(" 0 violations, 1 deadline, 0 unknown")
+                .containsPattern("PRODUCE of topic payments .*\n  .*: refuse-records \\[1]\n(?! )")
+                .containsPattern("PRODUCE of topic orders .*" + SPARED)
+                .containsPattern("PRODUCE of topic refunds .*" + SPARED);
     }
 
     @Test
@@ -203,6 +201,37 @@ class ExploredSendersTest {
             await("a tie");
             send("refunds", "a scarf");
             await("a scarf");
+        }
+    }
+
+    @EmbeddedCluster(
+            topics = {
+                @Topic(name = "orders", partitions = 1),
+                @Topic(name = "payments", partitions = 1),
+                @Topic(name = "refunds", partitions = 1)
+            })
+    static class SharedProducerTestCase {
+        private volatile boolean isClosed;
+
+        @ExploreTest(seconds = 300)
+        void test(World world, KafkaProducer<String, String> shared, KafkaConsumer<String, String> consumer) {
+            SharedClientSaga saga = new SharedClientSaga(topic -> shared.send(new ProducerRecord<>(topic, topic)));
+            consumer.assign(Stream.of("orders", "payments", "refunds")
+                    .map(topic -> new TopicPartition(topic, 0))
+                    .toList());
+            CompletableFuture<Void> service = CompletableFuture.runAsync(
+                    () -> {
+                        while (!isClosed) {
+                            consumer.poll(Duration.ofMillis(100)).forEach(record -> saga.receive(record.topic()));
+                        }
+                    },
+                    task -> new Thread(task).start());
+            try {
+                saga.test(world);
+            } finally {
+                isClosed = true;
+                service.join();
+            }
         }
     }
 

@@ -2,26 +2,23 @@ package io.embeddedcluster.rabbitmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.support.Summaries;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.platform.engine.reporting.ReportEntry;
-import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** An exploration knows to which side a connection belongs. */
 @Timeout(300)
@@ -29,17 +26,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class ExploredSendersTest {
 
     private static String summary(Class<?> testCase) {
-        return EngineTestKit.engine("junit-jupiter")
-                .configurationParameter("embeddedcluster.explore.workers", "0")
-                .selectors(selectClass(ExplorationFiles.forget(testCase)))
-                .execute()
-                .allEvents()
-                .reportingEntryPublished()
-                .stream()
-                .map(event -> event.getRequiredPayload(ReportEntry.class)
-                        .getKeyValuePairs()
-                        .getOrDefault("exploration", ""))
-                .collect(Collectors.joining());
+        return Summaries.of(testCase, Map.of("workers", "0"));
     }
 
     @Test

@@ -1,10 +1,9 @@
 package io.embeddedcluster.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.internal.source.TestCode;
-import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.support.Summaries;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -12,7 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.platform.engine.reporting.ReportEntry;
-import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A message is no input of the test if the main sources send it. The tests compile a project with both kinds of sources. */
 @Timeout(300)
@@ -34,6 +31,7 @@ class SendsOfMainSourcesTest {
             class Shop {
                 static void listen(Channel channel, DeliverCallback to) throws Exception { channel.basicConsume("orders", true, to, tag -> {}); }
                 static void publish(Channel channel) throws Exception { channel.basicPublish("", "orders", null, null); }
+                static void askForPayment(Channel channel) throws java.io.IOException { channel.basicPublish("shop", "requests", null, null); }
             }
             """;
     private static final String SUPPORT = """
@@ -51,6 +49,23 @@ class SendsOfMainSourcesTest {
                     Shop.listen(channel, (tag, order) -> shipped.complete(order));
                     Shop.publish(channel);
                     shipped.get(1, java.util.concurrent.TimeUnit.SECONDS);
+                }
+            }
+            @EmbeddedRabbit(nodes = 1)
+            class PlaysTheBank {
+                @io.embeddedcluster.world.junit.ExploreTest(except = {"lose-", "close-", "late-", "outage", "restart-", "block", "MESSAGE", "then"})
+                void test(Channel channel) throws Exception {
+                    channel.exchangeDeclare("shop", "direct");
+                    for (String queue : java.util.List.of("orders", "requests", "answers")) {
+                        channel.queueDeclare(queue, true, false, false, null);
+                        channel.queueBind(queue, "shop", queue);
+                    }
+                    var paid = new java.util.concurrent.CompletableFuture<Delivery>();
+                    Shop.listen(channel, (tag, order) -> Shop.askForPayment(channel));
+                    channel.basicConsume("requests", true, (tag, request) -> channel.basicPublish("shop", "answers", null, null), tag -> {});
+                    channel.basicConsume("answers", true, (tag, answer) -> paid.complete(answer), tag -> {});
+                    channel.basicPublish("shop", "orders", null, null);
+                    paid.get(15, java.util.concurrent.TimeUnit.SECONDS);
                 }
             }
             class CallsClient { void test(Channel channel) throws Exception { channel.basicPublish("", "", null, null); } }
@@ -122,18 +137,16 @@ class SendsOfMainSourcesTest {
 
     @Test
     void sendOfAServiceInTheThreadOfTheTestGetsItsFaults() throws Exception {
-        String summary = EngineTestKit.engine("junit-jupiter")
-                .configurationParameter("embeddedcluster.explore.workers", "0")
-                .selectors(selectClass(ExplorationFiles.forget(project.loadClass("shop.CallsService"))))
-                .execute()
-                .allEvents()
-                .reportingEntryPublished()
-                .stream()
-                .map(event -> event.getRequiredPayload(ReportEntry.class)
-                        .getKeyValuePairs()
-                        .getOrDefault("exploration", ""))
-                .collect(Collectors.joining());
+        String summary = Summaries.of(project.loadClass("shop.CallsService"), Map.of("workers", "0"));
 
         assertThat(summary).contains("nack [1]").doesNotContain("left out", "the test's own call");
+    }
+
+    /** The first and the third message come from the test. All three have one channel and one exchange. */
+    @Test
+    void serviceIsBlamedForItsOwnMessageAlthoughAListenerOfTheTestAnswers() throws Exception {
+        assertThat(Summaries.of(project.loadClass("shop.PlaysTheBank"), Map.of("fail", "none")))
+                .contains(" 0 violations, 1 deadline, 0 unknown", "nack [2]\n")
+                .doesNotContain("nack [1", "nack [3");
     }
 }

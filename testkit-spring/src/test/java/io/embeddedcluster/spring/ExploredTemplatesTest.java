@@ -1,30 +1,27 @@
 package io.embeddedcluster.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.jms.junit.EmbeddedJms;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.support.Summaries;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.platform.engine.reporting.ReportEntry;
-import org.junit.platform.testkit.engine.EngineTestKit;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -49,18 +46,7 @@ class ExploredTemplatesTest {
             "lose-,close-,very-,outage,restart-,member,time-out,block-,then,FETCH,MESSAGE,ACK,COMMIT";
 
     private static String summary(Class<?> testCase, String except) {
-        return EngineTestKit.engine("junit-jupiter")
-                .configurationParameter("embeddedcluster.explore.fail", "none")
-                .configurationParameter("embeddedcluster.explore.except", except)
-                .selectors(selectClass(ExplorationFiles.forget(testCase)))
-                .execute()
-                .allEvents()
-                .reportingEntryPublished()
-                .stream()
-                .map(event -> event.getRequiredPayload(ReportEntry.class)
-                        .getKeyValuePairs()
-                        .getOrDefault("exploration", ""))
-                .collect(Collectors.joining());
+        return Summaries.of(testCase, Map.of("fail", "none", "except", except));
     }
 
     /** {@return the rows of the table for the sends to one topic or queue} */

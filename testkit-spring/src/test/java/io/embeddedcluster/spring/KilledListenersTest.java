@@ -1,7 +1,6 @@
 package io.embeddedcluster.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.rabbitmq.client.Channel;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
@@ -10,14 +9,14 @@ import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.support.Summaries;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
@@ -26,8 +25,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.engine.reporting.ReportEntry;
-import org.junit.platform.testkit.engine.EngineTestKit;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.support.AmqpHeaders;
@@ -49,18 +46,7 @@ class KilledListenersTest {
             "lose-,close-,late-,outage,restart-,member,time-out,block-,cancel-,nack,refuse-,then";
 
     private static String summary(Class<?> testCase) {
-        return EngineTestKit.engine("junit-jupiter")
-                .configurationParameter("embeddedcluster.explore.fail", "none")
-                .configurationParameter("embeddedcluster.explore.except", OTHER_FAULTS)
-                .selectors(selectClass(ExplorationFiles.forget(testCase)))
-                .execute()
-                .allEvents()
-                .reportingEntryPublished()
-                .stream()
-                .map(event -> event.getRequiredPayload(ReportEntry.class)
-                        .getKeyValuePairs()
-                        .getOrDefault("exploration", ""))
-                .collect(Collectors.joining());
+        return Summaries.of(testCase, Map.of("fail", "none", "except", OTHER_FAULTS));
     }
 
     @ParameterizedTest

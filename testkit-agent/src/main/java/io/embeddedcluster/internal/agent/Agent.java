@@ -2,17 +2,23 @@ package io.embeddedcluster.internal.agent;
 
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Installs the agent, and takes the orders of the worker, which calls these methods by reflection. Threading: any thread. */
 public final class Agent {
 
     private static final Timekeeper TIMEKEEPER = new Timekeeper();
+
+    private static volatile @Nullable Instrumentation instrumentation;
 
     private Agent() {}
 
@@ -31,6 +37,26 @@ public final class Agent {
         Waiter.register(Thread.currentThread());
         TIMEKEEPER.start();
         new Rewriter(TIMEKEEPER).install(jvm);
+        instrumentation = jvm;
+    }
+
+    /**
+     * Shows each call of some instance methods to a listener, which replaces the last listener.
+     *
+     * @param methods each with the full name of its class; a name stands for all overloads
+     * @param listener gets the method and the objects among its first two arguments; must not throw
+     * @return a function that ends the watch
+     */
+    public static Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener)
+            throws UnmodifiableClassException {
+        Instrumentation jvm = Objects.requireNonNull(instrumentation);
+        Set<String> changed = WatchedCalls.watch(methods, listener);
+        if (!changed.isEmpty()) {
+            jvm.retransformClasses(Stream.<Class<?>>of(jvm.getAllLoadedClasses())
+                    .filter(loaded -> changed.contains(loaded.getName()))
+                    .toArray(Class<?>[]::new));
+        }
+        return WatchedCalls::stop;
     }
 
     /** Allows or forbids jumps of the clock. */

@@ -15,7 +15,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Rewrites each class that reads the clock or waits. It changes only the code of methods, so other agents can work beside it. Threading: any thread. */
+/** Rewrites each class that reads the clock, waits, or has {@link WatchedCalls}. It changes only the code of methods, so other agents can work beside it. Threading: any thread. */
 final class Rewriter implements ClassFileTransformer {
 
     private static final String OWN_PACKAGE = "io/embeddedcluster/internal/agent/";
@@ -96,7 +96,7 @@ final class Rewriter implements ClassFileTransformer {
 
     /** Looks only at the names of the members that the class uses, because few classes are concerned. */
     private static boolean isConcerned(ClassReader type) {
-        if (JdkPatches.concerns(type.getClassName())) {
+        if (JdkPatches.concerns(type.getClassName()) || WatchedCalls.concerns(type.getClassName())) {
             return true;
         }
         for (int index = 1; index < type.getItemCount(); index++) {
@@ -131,7 +131,11 @@ final class Rewriter implements ClassFileTransformer {
                                 super.visitMethod(access, name, descriptor, signature, exceptions), loader, original);
                         return JdkPatches.concerns(original.getClassName())
                                 ? new JdkPatches(code, original.getClassName(), name + descriptor)
-                                : code;
+                                : WatchedCalls.hook(
+                                        code,
+                                        access,
+                                        original.getClassName().replace('/', '.') + "." + name,
+                                        descriptor);
                     }
                 },
                 0);

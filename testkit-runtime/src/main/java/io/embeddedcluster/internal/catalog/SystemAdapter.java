@@ -110,6 +110,11 @@ public class SystemAdapter {
         return List.of();
     }
 
+    /** {@return the methods that show the sender of a message if the test and the application share a client} Threading: any thread. */
+    public ClientCalls clientCalls() {
+        return new ClientCalls(Map.of(), Set.of());
+    }
+
     /**
      * {@return the full names of the client methods in which a thread waits for the answer to this request, before it can send its first message}
      * Threading: any thread.

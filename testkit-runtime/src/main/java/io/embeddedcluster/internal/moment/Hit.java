@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.world.Instance;
 import java.util.Collections;
 import java.util.List;
@@ -98,6 +100,17 @@ public record Hit(
     public boolean reachesOtherClients() {
         return Collections.disjoint(
                 faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.LEAVES_NO_TRACE));
+    }
+
+    /** {@return whether the fault can have broken the connection of a request} A server that refuses one send goes on to serve its client. */
+    boolean mayHaveCutOff(EdgeRequest request) {
+        boolean refusesSend = occurrence.role() == RequestRole.SENDS
+                && faultType
+                        .verdict()
+                        .filter(Verdict.AnswerWithError.class::isInstance)
+                        .isPresent();
+        return reachesOtherClients()
+                || (!refusesSend && occurrence.request().peer().equals(request.peer()));
     }
 
     /** {@return the part of the world that the fault has struck: the application, or the first node of a cluster or link} */

@@ -44,14 +44,12 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         }
 
         MomentCounts.Moment moment(
-                String name, List<MomentCounts.Option> options, Set<String> targets, Set<Integer> unusualCalls) {
+                String name, List<MomentCounts.Option> options, InputTargets targets, Set<Integer> unusualCalls) {
             Map<FaultType.Side, Set<Integer>> inputCalls = new EnumMap<>(FaultType.Side.class);
             sends.forEach((side, all) -> inputCalls.put(
                     side,
                     IntStream.rangeClosed(1, all.size())
-                            .filter(call -> all.get(call - 1).isOfTest()
-                                    && MomentCounts.isFor(
-                                            targets, all.get(call - 1).occurrence()))
+                            .filter(call -> targets.haveAsInput(all.get(call - 1)))
                             .boxed()
                             .collect(Collectors.toSet())));
             return new MomentCounts.Moment(
@@ -68,6 +66,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final Set<String> sentFirst = new HashSet<>();
     private final Map<RequestSubject, ClusterParts> sentTo = new LinkedHashMap<>();
     private final SendLog sendLog;
+    private final SendingThreads sendingThreads;
     private final Set<String> received = new LinkedHashSet<>();
     private final Set<String> receivers = new HashSet<>();
 
@@ -88,6 +87,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         this.moments = moments;
         this.callsOfTest = new CallsOfTest(moments.testCode());
         this.sendLog = new SendLog(moments);
+        this.sendingThreads = new SendingThreads(moments);
         this.wrongAddresses = new WrongAddresses(moments);
     }
 
@@ -95,7 +95,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     public static MomentCounter begin(Moments moments) {
         MomentCounter counter = new MomentCounter(moments);
         moments.beginTest();
-        List<Runnable> removals = List.of(moments.listen(counter), IdleClients.showTo(counter, moments));
+        List<Runnable> removals =
+                List.of(counter.sendingThreads.watch(), moments.listen(counter), IdleClients.showTo(counter, moments));
         counter.removal = () -> removals.forEach(Runnable::run);
         return counter;
     }
@@ -113,6 +114,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         }
         wrongAddresses.add(occurrence);
         countAllNames(occurrence, sendLog.add(occurrence));
+        sendingThreads.add(occurrence);
         callsOfTest.add(occurrence);
         successors.add(occurrence);
         if (occurrence.isEffect()) {
@@ -242,8 +244,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         removal.run();
     }
 
-    /** {@return as {@link MomentCounts#targets}} */
-    private Set<String> targets() {
+    /** {@return as {@link InputTargets#names}} */
+    private Set<String> targetNames() {
         List<String> ofApplication = received.stream()
                 .filter(queue -> !doesOnlyTheTestReceive() && (!lists.isEmpty() || !readByTest.contains(queue)))
                 .toList();
@@ -266,7 +268,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 .anyMatch(tally -> tally.first.instance().isPresent()
                         && !tally.first.request().api().equals(FaultType.START));
         Set<String> verifiers = hasInstances ? Set.of() : verifiers();
-        Set<String> targets = targets();
+        InputTargets targets = sendingThreads.targets(targetNames());
         Set<String> sendersOfInput = wide.values().stream()
                 .filter(tally -> tally.moment("", List.of(), targets, Set.of()).isInput())
                 .map(tally -> tally.first.request().clientId())

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * @param stepCount the number of answers and effects; the counts are complete only up to {@link MomentCounter#MOST_STEPS}
  * @param sources the topics and queues from which a client has received messages
  * @param lists the lists that have got an effect
- * @param targets the general names of the topics, queues and exchanges through which messages have reached the application
  * @param wrongAddresses one sentence for each instance that reaches a cluster without its own ports
  */
 public record MomentCounts(
@@ -29,7 +28,7 @@ public record MomentCounts(
         long stepCount,
         List<String> sources,
         List<String> lists,
-        Set<String> targets,
+        InputTargets targets,
         List<String> wrongAddresses)
         implements Serializable {
 
@@ -119,11 +118,6 @@ public record MomentCounts(
             boolean isReadingOfTest,
             boolean isStatement)
             implements Serializable {}
-
-    /** {@return whether a send goes to one of these {@link #targets}} */
-    static boolean isFor(Set<String> targets, Occurrence send) {
-        return send.subjects().stream().anyMatch(subject -> targets.contains(Occurrence.general(subject.name())));
-    }
 
     /** {@return how many requests with input of the test the servers have handled} */
     int inputCount() {

@@ -91,6 +91,13 @@ public record Occurrence(
                 .toList();
     }
 
+    /** {@return the {@link #general} names of all subjects of the request} */
+    Set<String> generalNames() {
+        return request.subjects().stream()
+                .map(subject -> general(subject.name()))
+                .collect(Collectors.toSet());
+    }
+
     /** {@return the name of the moment with one subject} */
     String name(RequestSubject subject) {
         return withSubject(subject) + actor(MomentNames::general);

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 
 /**
  * Decides for each send of one run whether the test has made it. An instance is the application, and so is each client if the {@link TestCode}
- * cannot send. {@link KnownSenders} knows injected clients
- * and the templates of Spring. Any other client counts as the application's only if most of its sends follow a receipt, and the test can have had no
- * part in them: its class is in no call that sends, and it has not ended a wait since this receipt.
+ * cannot send. {@link KnownSenders} knows injected clients and the templates of Spring. Any other client counts as the application's only if most of
+ * its sends follow a receipt, and the test can have had no part in them: its class is in no call that sends, and it has not ended a wait since this receipt.
+ * {@link SendingThreads} can overrule the result for a shared client.
  *
  * <p>Threading: one thread at a time.
  */

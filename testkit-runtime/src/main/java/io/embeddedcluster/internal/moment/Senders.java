@@ -94,12 +94,7 @@ public final class Senders implements Moments.Listener, AutoCloseable {
                 && input.stream()
                         .filter(send -> send.member().adapter().hasServers())
                         .filter(send -> !send.member().senders().hasTestNoOpenMessage())
-                        .filter(send -> hits.stream()
-                                .anyMatch(hit -> hit.reachesOtherClients()
-                                        || hit.occurrence()
-                                                .request()
-                                                .peer()
-                                                .equals(send.request().peer())))
+                        .filter(send -> hits.stream().anyMatch(hit -> hit.mayHaveCutOff(send.request())))
                         .anyMatch(send -> lacking.stream().anyMatch(name -> mayLeadTo(send, name)));
     }
 
@@ -140,7 +135,7 @@ public final class Senders implements Moments.Listener, AutoCloseable {
     }
 
     private boolean isInput(Send send) {
-        return send.isOfTest() && MomentCounts.isFor(withoutFaults.targets(), send.occurrence());
+        return withoutFaults.targets().haveAsInput(send);
     }
 
     private boolean hasTestLostMessage() {

@@ -68,6 +68,15 @@ public final class TestCode {
         return originOf(className) == Origin.MAIN;
     }
 
+    /** {@return whether the newest call of the project on the present thread comes from the main sources} */
+    public boolean isCalledByMainSources() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(frame -> originOf(frame.getClassName()))
+                        .filter(origin -> origin != Origin.LIBRARY)
+                        .findFirst())
+                .equals(Optional.of(Origin.MAIN));
+    }
+
     /** {@return whether the test names a class of the main sources} Otherwise its application can be in the test sources too. */
     public boolean namesMainSources() {
         return namesMainSources;

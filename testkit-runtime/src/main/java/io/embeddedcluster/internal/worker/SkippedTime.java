@@ -1,9 +1,11 @@
 package io.embeddedcluster.internal.worker;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -124,6 +126,17 @@ public final class SkippedTime {
         return call("followAnswers", port, expectsBytes)
                 .map(Runnable.class::cast)
                 .orElse(() -> {});
+    }
+
+    /**
+     * Shows each call of some methods to a listener, on the calling thread.
+     *
+     * @param methods each with the full name of its class
+     * @param listener gets the method and the objects among its first two arguments; must not throw
+     * @return a function that ends the watch
+     */
+    public static Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener) {
+        return call("watchCalls", methods, listener).map(Runnable.class::cast).orElse(() -> {});
     }
 
     private static Optional<Object> call(String name, Object... arguments) {

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -164,6 +165,15 @@ final class KafkaAdapter extends SystemAdapter {
     @Override
     public List<String> sendingMethods() {
         return List.of("org.apache.kafka.clients.producer.");
+    }
+
+    @Override
+    public ClientCalls clientCalls() {
+        return new ClientCalls(
+                Map.of("org.apache.kafka.clients.producer.KafkaProducer.send", "topic"),
+                Set.of(
+                        "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
+                        "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"));
     }
 
     @Override

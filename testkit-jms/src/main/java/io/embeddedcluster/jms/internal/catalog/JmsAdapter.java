@@ -3,6 +3,7 @@ package io.embeddedcluster.jms.internal.catalog;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -114,6 +115,22 @@ final class JmsAdapter extends SystemAdapter {
                 "org.apache.qpid.jms.JmsProducer",
                 "org.springframework.jms.core.JmsTemplate.send",
                 "org.springframework.jms.core.JmsTemplate.convertAndSend");
+    }
+
+    @Override
+    public ClientCalls clientCalls() {
+        return new ClientCalls(
+                Map.of(
+                        "org.apache.activemq.ActiveMQSession.send",
+                        "getPhysicalName",
+                        "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer.doSendx",
+                        "getAddress",
+                        "org.apache.qpid.jms.JmsSession.send",
+                        "getAddress"),
+                Set.of(
+                        "org.apache.activemq.ActiveMQMessageConsumer.beforeMessageIsConsumed",
+                        "org.apache.activemq.artemis.jms.client.ActiveMQMessage.doBeforeReceive",
+                        "org.apache.qpid.jms.JmsMessageConsumer.copy"));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.embeddedcluster.rabbitmq.internal.catalog;
 
 import static io.embeddedcluster.internal.application.UrlParts.encoded;
 
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -115,6 +116,16 @@ final class RabbitAdapter extends SystemAdapter {
                 .flatMap(type -> Stream.of("basicPublish", "waitForConfirms", "txCommit", "close")
                         .map(method -> "com.rabbitmq.client.impl." + type + "." + method))
                 .toList();
+    }
+
+    @Override
+    public ClientCalls clientCalls() {
+        return new ClientCalls(
+                Map.of("com.rabbitmq.client.impl.ChannelN.basicPublish", ClientCalls.AS_GIVEN),
+                Set.of(
+                        "com.rabbitmq.client.impl.ChannelN.basicGet",
+                        "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",
+                        "org.springframework.amqp.rabbit.listener.BlockingQueueConsumer.nextMessage"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.embeddedcluster.rocketmq.internal.catalog;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -72,6 +73,16 @@ final class RocketMqAdapter extends SystemAdapter {
     @Override
     public List<String> sendingMethods() {
         return List.of("org.apache.rocketmq.client.producer.");
+    }
+
+    @Override
+    public ClientCalls clientCalls() {
+        return new ClientCalls(
+                Map.of("org.apache.rocketmq.client.impl.producer.DefaultMQProducerImpl.sendKernelImpl", "getTopic"),
+                Set.of(
+                        "org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll",
+                        "org.apache.rocketmq.client.impl.consumer.ConsumeMessageConcurrentlyService$ConsumeRequest.run",
+                        "org.apache.rocketmq.client.impl.consumer.ConsumeMessageOrderlyService$ConsumeRequest.run"));
     }
 
     @Override

@@ -1,0 +1,101 @@
+package io.embeddedcluster.internal.agent;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Shows the calls of some methods to a listener, on the calling thread. A method keeps its hook until the JVM ends. Threading: any thread. */
+public final class WatchedCalls {
+
+    private static final int SHOWN_ARGUMENTS = 2;
+
+    private static volatile Set<String> methods = Set.of();
+    private static volatile @Nullable BiConsumer<String, List<Object>> listener;
+
+    private WatchedCalls() {}
+
+    /** {@return the names of the classes that need a new hook} */
+    static synchronized Set<String> watch(Set<String> wanted, BiConsumer<String, List<Object>> next) {
+        Set<String> all = new HashSet<>(methods);
+        Set<String> classes = new HashSet<>();
+        for (String method : wanted) {
+            if (all.add(method)) {
+                classes.add(classOf(method));
+            }
+        }
+        methods = all;
+        listener = next;
+        return classes;
+    }
+
+    static void stop() {
+        listener = null;
+    }
+
+    private static String classOf(String method) {
+        return method.substring(0, method.lastIndexOf('.'));
+    }
+
+    /** @param type the internal name of a class */
+    static boolean concerns(String type) {
+        String name = type.replace('/', '.');
+        for (String method : methods) {
+            if (method.startsWith(name) && classOf(method).equals(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** {@return a visitor that begins the code of a watched instance method with the hook} */
+    static MethodVisitor hook(MethodVisitor next, int access, String method, String descriptor) {
+        if (!methods.contains(method) || (access & Opcodes.ACC_STATIC) != 0) {
+            return next;
+        }
+        return new MethodVisitor(Opcodes.ASM9, next) {
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                super.visitLdcInsn(method);
+                Type[] parameters = Type.getArgumentTypes(descriptor);
+                int slot = 1;
+                for (int index = 0; index < SHOWN_ARGUMENTS; index++) {
+                    Type parameter = index < parameters.length ? parameters[index] : Type.VOID_TYPE;
+                    if (parameter.getSort() == Type.OBJECT) {
+                        super.visitVarInsn(Opcodes.ALOAD, slot);
+                    } else {
+                        super.visitInsn(Opcodes.ACONST_NULL);
+                    }
+                    slot += parameter.getSize();
+                }
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        Type.getInternalName(WatchedCalls.class),
+                        "enters",
+                        "(Ljava/lang/String;Ljava/lang/Object;Ljava/lang/Object;)V",
+                        false);
+            }
+        };
+    }
+
+    /** A watched method calls this hook first. */
+    public static void enters(String method, @Nullable Object first, @Nullable Object second) {
+        BiConsumer<String, List<Object>> present = listener;
+        if (present != null) {
+            List<Object> arguments = new ArrayList<>();
+            if (first != null) {
+                arguments.add(first);
+            }
+            if (second != null) {
+                arguments.add(second);
+            }
+            present.accept(method, arguments);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.embeddedcluster.jms;
+
+import io.embeddedcluster.jms.junit.EmbeddedJms;
+import io.embeddedcluster.support.SharedClientSaga;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import java.util.List;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.qpid.jms.JmsConnectionFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An exploration knows the sender of a message, although the test and the application share a connection. */
+@Timeout(300)
+@Tag("comparison")
+class SharedConnectionTest {
+
+    @ParameterizedTest
+    @ValueSource(classes = {CoreTestCase.class, OpenWireTestCase.class, AmqpTestCase.class})
+    void onlyTheSendOfTheServiceGetsFaults(Class<?> testCase) {
+        SharedClientSaga.requireOnlyTheServiceGetsFaults(testCase);
+    }
+
+    private static void run(World world, ConnectionFactory factory) throws JMSException {
+        try (Connection shared = factory.createConnection()) {
+            SharedClientSaga saga = new SharedClientSaga(queue -> {
+                Session session = shared.createSession();
+                session.createProducer(session.createQueue(queue)).send(session.createTextMessage(queue));
+            });
+            Session listening = shared.createSession();
+            for (String queue : List.of("orders", "payments", "refunds")) {
+                listening.createConsumer(listening.createQueue(queue)).setMessageListener(any -> saga.receive(queue));
+            }
+            shared.start();
+            saga.test(world);
+        }
+    }
+
+    @EmbeddedJms(broker = JmsBroker.ARTEMIS, nodes = 1)
+    static class CoreTestCase {
+        @ExploreTest(seconds = 1)
+        void test(World world, JmsCluster jms) throws JMSException {
+            try (ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(jms.url())) {
+                run(world, factory);
+            }
+        }
+    }
+
+    @EmbeddedJms(broker = JmsBroker.CLASSIC, nodes = 1)
+    static class OpenWireTestCase {
+        @ExploreTest(seconds = 1)
+        void test(World world, JmsCluster jms) throws JMSException {
+            run(world, new org.apache.activemq.ActiveMQConnectionFactory(jms.openWireUrl()));
+        }
+    }
+
+    @EmbeddedJms(broker = JmsBroker.ARTEMIS, nodes = 1)
+    static class AmqpTestCase {
+        @ExploreTest(seconds = 1)
+        void test(World world, JmsCluster jms) throws JMSException {
+            run(world, new JmsConnectionFactory(jms.amqpUrl()));
+        }
+    }
+}
