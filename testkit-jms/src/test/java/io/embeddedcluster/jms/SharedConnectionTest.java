@@ -8,7 +8,6 @@ import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
-import java.util.List;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Tag;
@@ -27,18 +26,28 @@ class SharedConnectionTest {
         SharedClientSaga.requireOnlyTheServiceGetsFaults(testCase);
     }
 
-    private static void run(World world, ConnectionFactory factory) throws JMSException {
-        try (Connection shared = factory.createConnection()) {
-            SharedClientSaga saga = new SharedClientSaga(queue -> {
-                Session session = shared.createSession();
-                session.createProducer(session.createQueue(queue)).send(session.createTextMessage(queue));
-            });
-            Session listening = shared.createSession();
-            for (String queue : List.of("orders", "payments", "refunds")) {
-                listening.createConsumer(listening.createQueue(queue)).setMessageListener(any -> saga.receive(queue));
+    private static final class Saga extends SharedClientSaga {
+        private final Connection shared;
+
+        Saga(Connection shared) throws JMSException {
+            this.shared = shared;
+            Session session = shared.createSession();
+            for (String queue : DESTINATIONS) {
+                session.createConsumer(session.createQueue(queue)).setMessageListener(any -> receive(queue));
             }
             shared.start();
-            saga.test(world);
+        }
+
+        @Override
+        protected void send(String queue) throws JMSException {
+            Session session = shared.createSession();
+            session.createProducer(session.createQueue(queue)).send(session.createTextMessage(queue));
+        }
+    }
+
+    private static void run(World world, ConnectionFactory factory) throws JMSException {
+        try (Connection shared = factory.createConnection()) {
+            new Saga(shared).test(world);
         }
     }
 

@@ -14,7 +14,6 @@ import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -204,6 +203,44 @@ class ExploredSendersTest {
         }
     }
 
+    /** The thread of the service also calls a stub of the test. */
+    private static final class SharedProducerSaga extends SharedClientSaga implements AutoCloseable {
+        private final KafkaProducer<String, String> shared;
+        private final CompletableFuture<Void> service;
+        private volatile boolean isClosed;
+
+        SharedProducerSaga(
+                KafkaProducer<String, String> shared, KafkaConsumer<String, String> consumer, Runnable afterPayment) {
+            this.shared = shared;
+            consumer.assign(DESTINATIONS.stream()
+                    .map(topic -> new TopicPartition(topic, 0))
+                    .toList());
+            service = CompletableFuture.runAsync(() -> serve(consumer, afterPayment), task -> new Thread(task).start());
+        }
+
+        private void serve(KafkaConsumer<String, String> consumer, Runnable afterPayment) {
+            while (!isClosed) {
+                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
+                    receive(record.topic());
+                    if (record.topic().equals("payments")) {
+                        afterPayment.run();
+                    }
+                }
+            }
+        }
+
+        @Override
+        protected void send(String topic) {
+            shared.send(new ProducerRecord<>(topic, topic));
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+            service.join();
+        }
+    }
+
     @EmbeddedCluster(
             topics = {
                 @Topic(name = "orders", partitions = 1),
@@ -211,26 +248,12 @@ class ExploredSendersTest {
                 @Topic(name = "refunds", partitions = 1)
             })
     static class SharedProducerTestCase {
-        private volatile boolean isClosed;
-
         @ExploreTest(seconds = 300)
         void test(World world, KafkaProducer<String, String> shared, KafkaConsumer<String, String> consumer) {
-            SharedClientSaga saga = new SharedClientSaga(topic -> shared.send(new ProducerRecord<>(topic, topic)));
-            consumer.assign(Stream.of("orders", "payments", "refunds")
-                    .map(topic -> new TopicPartition(topic, 0))
-                    .toList());
-            CompletableFuture<Void> service = CompletableFuture.runAsync(
-                    () -> {
-                        while (!isClosed) {
-                            consumer.poll(Duration.ofMillis(100)).forEach(record -> saga.receive(record.topic()));
-                        }
-                    },
-                    task -> new Thread(task).start());
-            try {
-                saga.test(world);
-            } finally {
-                isClosed = true;
-                service.join();
+            try (SharedProducerSaga saga = new SharedProducerSaga(
+                    shared, consumer, () -> shared.send(new ProducerRecord<>("refunds", "a scarf")))) {
+                saga.send("orders");
+                saga.await(world, "refunds");
             }
         }
     }

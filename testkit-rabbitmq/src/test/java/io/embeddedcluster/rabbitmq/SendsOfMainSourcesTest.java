@@ -31,7 +31,8 @@ class SendsOfMainSourcesTest {
             class Shop {
                 static void listen(Channel channel, DeliverCallback to) throws Exception { channel.basicConsume("orders", true, to, tag -> {}); }
                 static void publish(Channel channel) throws Exception { channel.basicPublish("", "orders", null, null); }
-                static void askForPayment(Channel channel) throws java.io.IOException { channel.basicPublish("shop", "requests", null, null); }
+                static void publish(Channel channel, String key) throws java.io.IOException { channel.basicPublish("shop", key, null, null); }
+                static void serve(Channel channel) throws Exception { listen(channel, (tag, order) -> publish(channel, "requests")); }
             }
             """;
     private static final String SUPPORT = """
@@ -61,8 +62,8 @@ class SendsOfMainSourcesTest {
                         channel.queueBind(queue, "shop", queue);
                     }
                     var paid = new java.util.concurrent.CompletableFuture<Delivery>();
-                    Shop.listen(channel, (tag, order) -> Shop.askForPayment(channel));
-                    channel.basicConsume("requests", true, (tag, request) -> channel.basicPublish("shop", "answers", null, null), tag -> {});
+                    Shop.serve(channel);
+                    channel.basicConsume("requests", true, (tag, request) -> Shop.publish(channel, "answers"), tag -> {});
                     channel.basicConsume("answers", true, (tag, answer) -> paid.complete(answer), tag -> {});
                     channel.basicPublish("shop", "orders", null, null);
                     paid.get(15, java.util.concurrent.TimeUnit.SECONDS);

@@ -6,6 +6,8 @@ import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.support.SharedClientSaga;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,27 +25,51 @@ class SharedRabbitTemplateTest {
         SharedClientSaga.requireOnlyTheServiceGetsFaults(SagaTestCase.class);
     }
 
+    private static final class Saga extends SharedClientSaga implements AutoCloseable {
+        private final CachingConnectionFactory factory = new CachingConnectionFactory();
+        private final RabbitTemplate shared = new RabbitTemplate(factory);
+        private final SimpleMessageListenerContainer listener = new SimpleMessageListenerContainer(factory);
+
+        Saga(RabbitCluster rabbit) {
+            factory.setAddresses(rabbit.addresses());
+            listener.setQueueNames(DESTINATIONS.toArray(String[]::new));
+            listener.setMessageListener(message ->
+                    receive(String.valueOf(message.getMessageProperties().getConsumerQueue())));
+            listener.start();
+        }
+
+        @Override
+        protected void send(String queue) {
+            shared.convertAndSend(queue, queue);
+        }
+
+        @Override
+        public void close() {
+            listener.stop();
+            factory.destroy();
+        }
+    }
+
     @EmbeddedRabbit(
             nodes = 1,
             queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "payments"), @RabbitQueue(name = "refunds")})
     static class SagaTestCase {
+        private Saga saga;
+
+        /** So the listener waits for its first message before the exploration watches its calls. */
+        @BeforeEach
+        void start(RabbitCluster rabbit) {
+            saga = new Saga(rabbit);
+        }
+
+        @AfterEach
+        void stop() {
+            saga.close();
+        }
+
         @ExploreTest(seconds = 1)
-        void test(World world, RabbitCluster rabbit) {
-            CachingConnectionFactory factory = new CachingConnectionFactory();
-            factory.setAddresses(rabbit.addresses());
-            RabbitTemplate shared = new RabbitTemplate(factory);
-            SharedClientSaga saga = new SharedClientSaga(queue -> shared.convertAndSend(queue, queue));
-            SimpleMessageListenerContainer listener = new SimpleMessageListenerContainer(factory);
-            listener.setQueueNames("orders", "payments", "refunds");
-            listener.setMessageListener(message ->
-                    saga.receive(String.valueOf(message.getMessageProperties().getConsumerQueue())));
-            listener.start();
-            try {
-                saga.test(world);
-            } finally {
-                listener.stop();
-                factory.destroy();
-            }
+        void test(World world) {
+            saga.test(world);
         }
     }
 }

@@ -3,63 +3,60 @@ package io.embeddedcluster.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.world.World;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /** A test and a service send with one client. The service answers a message on {@code orders} with a message on {@code payments}. */
-public final class SharedClientSaga {
+public abstract class SharedClientSaga {
+
+    /** The topics or queues from which the service receives. */
+    protected static final List<String> DESTINATIONS = List.of("orders", "payments", "refunds");
 
     private static final String SPARED = "[^\n]*(\n  [^\n]*)*\n  left out, because the test itself";
 
     private final Set<String> received = ConcurrentHashMap.newKeySet();
-    private final Sender client;
-
-    /** Sends one message with the shared client. */
-    public interface Sender {
-        /** Sends to the topic or queue with this name. */
-        void send(String destination) throws Exception;
-    }
-
-    /** Takes the shared client. */
-    public SharedClientSaga(Sender client) {
-        this.client = client;
-    }
 
     /** Requires that an exploration spares the messages of the test, and tries its faults on the message of the service. */
     public static void requireOnlyTheServiceGetsFaults(Class<?> testCase) {
         assertThat(Summaries.of(testCase, Map.of("fail", "none")))
-                .containsPattern("\n(PRODUCE|PUBLISH|SEND) of \\w+ orders" + SPARED)
-                .containsPattern("\n(PRODUCE|PUBLISH|SEND) of \\w+ refunds" + SPARED)
-                .containsPattern("\n(PRODUCE|PUBLISH|SEND) of \\w+ payments")
-                .doesNotContainPattern("\n(PRODUCE|PUBLISH|SEND) of \\w+ payments" + SPARED);
+                .containsPattern("\n(PUBLISH|SEND) of \\w+ orders" + SPARED)
+                .containsPattern("\n(PUBLISH|SEND) of \\w+ refunds" + SPARED)
+                .containsPattern("\n(PUBLISH|SEND) of \\w+ payments")
+                .doesNotContainPattern("\n(PUBLISH|SEND) of \\w+ payments" + SPARED);
     }
 
-    /** The listener of the service calls this method with the destination of each message. */
-    public void receive(String destination) {
+    /** Sends one message with the shared client. */
+    protected abstract void send(String destination) throws Exception;
+
+    /** Handles one message, on the thread of the listener. */
+    protected final void receive(String destination) {
         if (destination.equals("orders")) {
-            send("payments");
+            sendUnchecked("payments");
         }
         received.add(destination);
     }
 
-    private void send(String destination) {
+    private void sendUnchecked(String destination) {
         try {
-            client.send(destination);
+            send(destination);
         } catch (Exception failure) {
             throw new IllegalStateException(failure);
         }
     }
 
-    /** The test sends its second message from another thread. */
-    public void test(World world) {
-        Consumer<String> awaiting = destination ->
-                world.await().until(destination + " has a message", () -> received.contains(destination));
-        send("orders");
-        awaiting.accept("payments");
-        CompletableFuture.runAsync(() -> send("refunds")).join();
-        awaiting.accept("refunds");
+    /** Runs the steps of the test, which sends its second message from another thread. */
+    public final void test(World world) {
+        sendUnchecked("orders");
+        await(world, "payments");
+        CompletableFuture.runAsync(() -> sendUnchecked("refunds")).join();
+        await(world, "refunds");
+    }
+
+    /** Waits until the service has received a message from this destination. */
+    public final void await(World world, String destination) {
+        world.await().until(destination + " has a message", () -> received.contains(destination));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param sends for each method, the getter that reads the destination from one of the first two arguments; {@link #AS_GIVEN} if these arguments are
  *     the names
- * @param receipts the methods in which a thread gets its messages
+ * @param receipts the methods that a thread calls when it gets messages
  */
 public record ClientCalls(Map<String, String> sends, Set<String> receipts) {
 

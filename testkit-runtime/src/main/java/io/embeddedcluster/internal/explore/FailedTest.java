@@ -115,6 +115,10 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         facts.put(Fact.FAILED_IN_HOLD, isInHeldCall);
         facts.put(Fact.CHECKED_EARLY, times.fired().stream().anyMatch(ArmedFault::wasCheckedEarly));
         facts.put(
+                Fact.ERROR_OF_OTHER_THREAD,
+                isErrorOfClient()
+                        && linesOfTest(List.of(exception.getStackTrace())).isEmpty());
+        facts.put(
                 Fact.HIT_THE_TEST,
                 mayComeFromInput(senders, missingWork)
                         || cameOutOfOwnCall()
@@ -171,10 +175,13 @@ record FailedTest(Trial trial, Source source, Throwable exception, FailureTimes 
         Predicate<Throwable> isOfOwnCall = each -> TestStack.cameOutOfOwnCall(each, trial::isClassOfTest, packages);
         return source == Source.TEST
                 && (hasWaited()
-                        ? isOfOwnCall.test(exception)
-                                || packages.stream()
-                                        .anyMatch(exception.getClass().getName()::startsWith)
+                        ? isOfOwnCall.test(exception) || isErrorOfClient()
                         : Causes.of(exception).anyMatch(isOfOwnCall));
+    }
+
+    private boolean isErrorOfClient() {
+        return trial.world().moments().libraryPackages().stream()
+                .anyMatch(exception.getClass().getName()::startsWith);
     }
 
     /** A retry topic is a detour, and no end. Only if no server has served the failed call, complete work shows that the message has come back. */

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import java.util.HashMap;
@@ -15,8 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Sees in a run without faults which thread sends to each destination, so that the test and the application can share a client. A send belongs to the
- * application if the main sources make it beside the thread of the test. If the application is in the test sources, a thread that receives messages
- * belongs to it. Only a JVM with the agent sees the calls.
+ * application if its thread receives messages, and executes only the code of the application. Only a JVM with the agent sees the calls.
  *
  * <p>Threading: created on the thread of the test; then any thread.
  */
@@ -25,23 +25,23 @@ final class SendingThreads {
     /** After so many sends, no destination counts as the application's. */
     private static final int MOST_SENDS = 20_000;
 
-    private record Call(Thread thread, Set<String> destination, boolean isOfMainSources) {}
+    private record Call(Set<String> destination, Caller caller, Thread thread) {}
 
-    private final Thread test = Thread.currentThread();
     private final Moments moments;
     private final Optional<TestCode> code;
     private final Map<String, String> getters = new HashMap<>();
     private final Set<String> receipts = new HashSet<>();
     private final Set<Call> calls = new HashSet<>();
-    private final Set<Thread> receivers = new HashSet<>();
 
-    /** A thread that sends before the first receipt answers no message. */
-    private final Set<Thread> earlySenders = new HashSet<>();
+    /** A thread can wait for its first message before the watch begins, so it may come here only after its first send. */
+    private final Set<Thread> receivers = new HashSet<>();
 
     /** The names of the requests before the first receipt. The test may have made their calls before its method. */
     private final Set<Set<String>> earlyRequests = new HashSet<>();
 
+    /** Otherwise the application can be in the test sources. */
     private boolean isApplicationElsewhere;
+
     private boolean hasReceipt;
     private int sendCount;
 
@@ -71,21 +71,17 @@ final class SendingThreads {
     }
 
     private void enters(String method, List<Object> arguments) {
-        Thread thread = Thread.currentThread();
         String getter = getters.get(method);
         if (getter == null) {
-            addReceiver(thread);
+            addReceiver();
         } else if (countSend()) {
-            addCall(new Call(
-                    thread,
-                    destination(getter, arguments),
-                    !thread.equals(test) && code.orElseThrow().isCalledByMainSources()));
+            addCall(destination(getter, arguments), code.orElseThrow().caller());
         }
     }
 
-    private synchronized void addReceiver(Thread thread) {
+    private synchronized void addReceiver() {
         if (receivers.size() < MOST_SENDS) {
-            receivers.add(thread);
+            receivers.add(Thread.currentThread());
         }
     }
 
@@ -93,12 +89,9 @@ final class SendingThreads {
         return ++sendCount <= MOST_SENDS;
     }
 
-    private synchronized void addCall(Call call) {
-        calls.add(call);
-        isApplicationElsewhere |= call.isOfMainSources();
-        if (!hasReceipt) {
-            earlySenders.add(call.thread());
-        }
+    private synchronized void addCall(Set<String> destination, Caller caller) {
+        calls.add(new Call(destination, caller, Thread.currentThread()));
+        isApplicationElsewhere |= caller == Caller.MAIN_SOURCES;
     }
 
     /** {@return no name if the destination is not known; each request then matches it} */
@@ -133,10 +126,7 @@ final class SendingThreads {
                 && moments.applications().isEmpty()
                 && !call.destination().isEmpty()
                 && earlyRequests.stream().noneMatch(names -> names.containsAll(call.destination()))
-                && (isApplicationElsewhere ? call.isOfMainSources() : answersMessages(call.thread()));
-    }
-
-    private boolean answersMessages(Thread thread) {
-        return !thread.equals(test) && receivers.contains(thread) && !earlySenders.contains(thread);
+                && receivers.contains(call.thread())
+                && call.caller() == (isApplicationElsewhere ? Caller.MAIN_SOURCES : Caller.BESIDE_THE_TEST);
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,8 @@ public final class TestCode {
     static final String OF_TESTKIT = "io.embeddedcluster.";
 
     private static final int MOST_CLASSES = 500;
+
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     /** These libraries send no message for their caller, except in the {@link #SENDING} methods. Any other library may do so in each method. */
     private static final Pattern KNOWN_LIBRARIES = Pattern.compile(
@@ -68,13 +71,26 @@ public final class TestCode {
         return originOf(className) == Origin.MAIN;
     }
 
-    /** {@return whether the newest call of the project on the present thread comes from the main sources} */
-    public boolean isCalledByMainSources() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.map(frame -> originOf(frame.getClassName()))
-                        .filter(origin -> origin != Origin.LIBRARY)
-                        .findFirst())
-                .equals(Optional.of(Origin.MAIN));
+    /** {@return the code on the stack of the present thread} */
+    public Caller caller() {
+        List<Class<?>> ofProject = STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                .filter(type -> originOf(type.getName()) != Origin.LIBRARY)
+                .toList());
+        if (ofProject.isEmpty() || ofProject.stream().anyMatch(this::isClassOfTest)) {
+            return Caller.MAYBE_THE_TEST;
+        }
+        return ofProject.stream().allMatch(type -> isOfMainSources(type.getName()))
+                ? Caller.MAIN_SOURCES
+                : Caller.BESIDE_THE_TEST;
+    }
+
+    /** The superclasses and the outer classes of the test count too, with their anonymous and local classes. */
+    private boolean isClassOfTest(Class<?> type) {
+        Class<?> outer = type.getEnclosingClass();
+        return outer != null && !type.isMemberClass()
+                ? isClassOfTest(outer)
+                : Stream.<Class<?>>iterate(test, Objects::nonNull, Class::getEnclosingClass)
+                        .anyMatch(type::isAssignableFrom);
     }
 
     /** {@return whether the test names a class of the main sources} Otherwise its application can be in the test sources too. */

@@ -172,7 +172,7 @@ final class KafkaAdapter extends SystemAdapter {
         return new ClientCalls(
                 Map.of("org.apache.kafka.clients.producer.KafkaProducer.send", "topic"),
                 Set.of(
-                        "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
+                        "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
                         "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"));
     }
 

@@ -125,7 +125,7 @@ final class RabbitAdapter extends SystemAdapter {
                 Set.of(
                         "com.rabbitmq.client.impl.ChannelN.basicGet",
                         "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",
-                        "org.springframework.amqp.rabbit.listener.BlockingQueueConsumer.nextMessage"));
+                        "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer.executeListener"));
     }
 
     @Override

@@ -78,7 +78,15 @@ final class RocketMqAdapter extends SystemAdapter {
     @Override
     public ClientCalls clientCalls() {
         return new ClientCalls(
-                Map.of("org.apache.rocketmq.client.impl.producer.DefaultMQProducerImpl.sendKernelImpl", "getTopic"),
+                Map.of(
+                        "org.apache.rocketmq.client.producer.DefaultMQProducer.send",
+                        "getTopic",
+                        "org.apache.rocketmq.client.producer.DefaultMQProducer.sendOneway",
+                        "getTopic",
+                        "org.apache.rocketmq.client.producer.DefaultMQProducer.request",
+                        "getTopic",
+                        "org.apache.rocketmq.client.producer.TransactionMQProducer.sendMessageInTransaction",
+                        "getTopic"),
                 Set.of(
                         "org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll",
                         "org.apache.rocketmq.client.impl.consumer.ConsumeMessageConcurrentlyService$ConsumeRequest.run",

@@ -72,6 +72,8 @@ public record Failure(
         ONLY_START_HIT,
         /** The fault has come at a start, and a process has ended, or the error of a client has reached the test. */
         LOUD_START,
+        /** The test has ended with the exception of a client from another thread, which a wait can pass on. So the test has judged no data. */
+        ERROR_OF_OTHER_THREAD,
         /** The fault may have hit a call or a message of the test itself. This fact can be a guess, so it only leads to an unknown result. */
         HIT_THE_TEST
     }

@@ -4,6 +4,7 @@ import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_DELAYE
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CALL_GIVEN_UP;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.CHECKED_EARLY;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.DIVERTED;
+import static io.embeddedcluster.internal.explore.judge.Failure.Fact.ERROR_OF_OTHER_THREAD;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.FAILED_IN_HOLD;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.GIVEN_UP_EARLY;
 import static io.embeddedcluster.internal.explore.judge.Failure.Fact.HIT_THE_TEST;
@@ -213,7 +214,7 @@ public final class Judge {
         boolean hasFinished = (!failure.has(WORK_MISSING) || mayNeedLessWork(failure) || failure.has(LATE_WRITE_WON))
                 && !failure.has(CALL_GIVEN_UP)
                 && !(faults == Faults.STILL_LASTED && failure.has(MAY_BE_CLOSED));
-        if (hasWitness && hasFinished && !failure.has(DIVERTED)) {
+        if (hasWitness && hasFinished && !failure.has(DIVERTED) && !failure.has(ERROR_OF_OTHER_THREAD)) {
             return Result.VIOLATION;
         }
         if (failure.hasWaited()) {

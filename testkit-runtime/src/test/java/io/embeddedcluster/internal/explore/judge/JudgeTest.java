@@ -67,6 +67,7 @@ class JudgeTest {
             TEST           | WERE_UNDONE  | 0  | 0  | DIVERTED WORK_MISSING               | DIVERTED
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS                             | VIOLATION
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS CALL_GIVEN_UP               | NO_WITNESS
+            TEST           | WERE_UNDONE  | 0  | 0  | SURPLUS ERROR_OF_OTHER_THREAD       | NO_WITNESS
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS WORK_MISSING                | NO_WITNESS
             TEST           | WERE_UNDONE  | 0  | 0  | WITNESS WORK_MISSING WORKS_ON_ITS_OWN         | NO_WITNESS
             TEST           | WERE_UNDONE  | 2  | 0  | WITNESS WORK_MISSING WORKS_ON_ITS_OWN RESUMED | VIOLATION
