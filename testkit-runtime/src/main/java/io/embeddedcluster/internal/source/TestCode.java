@@ -87,10 +87,11 @@ public final class TestCode {
     /** The superclasses and the outer classes of the test count too, with their anonymous and local classes. */
     private boolean isClassOfTest(Class<?> type) {
         Class<?> outer = type.getEnclosingClass();
-        return outer != null && !type.isMemberClass()
-                ? isClassOfTest(outer)
-                : Stream.<Class<?>>iterate(test, Objects::nonNull, Class::getEnclosingClass)
-                        .anyMatch(type::isAssignableFrom);
+        if (outer != null && !type.isMemberClass()) {
+            return isClassOfTest(outer);
+        }
+        return Stream.<Class<?>>iterate(test, Objects::nonNull, Class::getEnclosingClass)
+                .anyMatch(type::isAssignableFrom);
     }
 
     /** {@return whether the test names a class of the main sources} Otherwise its application can be in the test sources too. */
