@@ -1,12 +1,12 @@
 package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.embeddedcluster.support.ExplorationFiles;
+import io.embeddedcluster.support.Summaries;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -14,28 +14,15 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.platform.engine.reporting.ReportEntry;
-import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** How an exploration without instances guesses which Kafka clients belong to the test. */
 @Timeout(300)
 @Tag("slow")
 class ExploredClientsTest {
 
+    /** Without workers, the second is over after one case. */
     private static String summary(Class<?> testCase) {
-        return EngineTestKit.engine("junit-jupiter")
-                .configurationParameter(
-                        "embeddedcluster.explore.workers", "0") // so that the second is over after one case
-                .selectors(selectClass(ExplorationFiles.forget(testCase)))
-                .execute()
-                .containerEvents()
-                .reportingEntryPublished()
-                .stream()
-                .map(event -> event.getRequiredPayload(ReportEntry.class)
-                        .getKeyValuePairs()
-                        .get("exploration"))
-                .findFirst()
-                .orElseThrow();
+        return Summaries.of(testCase, Map.of("workers", "0"));
     }
 
     @Test

@@ -5,7 +5,7 @@ import java.io.Serializable;
 import java.util.Set;
 
 /**
- * Says where the test sends its input, from one run without faults. All names are {@linkplain Occurrence#general general}. A destination is a set of
+ * The targets of the test's input in one run without faults. All names are {@linkplain Occurrence#general general}. A destination is a set of
  * names, such as an exchange and a routing key.
  *
  * @param names the topics, queues and exchanges through which messages have reached the application
@@ -24,6 +24,6 @@ public record InputTargets(Set<String> names, Set<Set<String>> ofApplication, Se
     }
 
     private static boolean goesTo(Set<Set<String>> destinations, Occurrence request) {
-        return destinations.stream().anyMatch(request.generalNames()::containsAll);
+        return !destinations.isEmpty() && destinations.stream().anyMatch(request.generalNames()::containsAll);
     }
 }
