@@ -27,6 +27,9 @@ final class Agenda {
     /** One of so many cases is on an error path, while the plan has cases left. */
     private static final int TURN_OF_ERROR_PATHS = 4;
 
+    /** A dull fault at a dull moment can still be the only case that shows a bug. So a case is due after so many turns for each place in the plan. */
+    private static final int TURNS_PER_PLACE = 3;
+
     private static final int MOST_LEARNED = 1_000;
 
     /** One run with news makes up for so many runs without. */
@@ -44,6 +47,7 @@ final class Agenda {
     /** All cases outside of the plan, also those that have begun. */
     private final List<Case> beyondPlan = new ArrayList<>();
 
+    private final Map<Case, Integer> latestTurns = new HashMap<>();
     private final Set<String> names = new HashSet<>();
     private final Set<String> learned = new HashSet<>();
     private final Set<String> seen = new HashSet<>();
@@ -59,6 +63,7 @@ final class Agenda {
         earlier.order(plan.further(), seed)
                 .forEach(each -> (earlier.wasSuspicious(each) ? planned : further).add(each));
         planned.addAll(earlier.order(plan.cases(), seed));
+        plan.cases().forEach(each -> latestTurns.put(each, TURNS_PER_PLACE * (latestTurns.size() + 1)));
         beyondPlan.addAll(plan.further());
     }
 
@@ -91,9 +96,14 @@ final class Agenda {
         int best = IntStream.range(0, waiting.size())
                 .boxed()
                 .min(Comparator.comparingInt((Integer index) -> earlier.turnOf(waiting.get(index)))
+                        .thenComparing(index -> canWait(waiting.get(index)))
                         .thenComparingDouble(index -> (takenCount + index) / promise(waiting.get(index))))
                 .orElseThrow();
         return waiting.remove(best);
+    }
+
+    private boolean canWait(Case waiting) {
+        return takenCount < latestTurns.getOrDefault(waiting, Integer.MAX_VALUE);
     }
 
     private double promise(Case waiting) {

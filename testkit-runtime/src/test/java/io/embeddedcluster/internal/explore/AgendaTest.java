@@ -53,6 +53,25 @@ class AgendaTest {
     }
 
     @Test
+    void earlyCaseOfThePlanComesEvenIfItsFaultAndItsMomentAreDull() {
+        List<Case> plan = new ArrayList<>();
+        IntStream.range(0, 4).forEach(key -> plan.add(single("dull", key + 1)));
+        IntStream.range(0, 6).forEach(fault -> plan.add(single("other " + fault, 0)));
+        Case eleventh = single("dull", 0);
+        plan.add(eleventh);
+        IntStream.range(10, 200).forEach(key -> plan.add(single("telling", key)));
+        Agenda agenda = agenda(plan, List.of());
+        List<Case> taken = new ArrayList<>();
+        for (int count = 0; count < 33; count++) {
+            Case next = agenda.take();
+            taken.add(next);
+            agenda.learn(next, PASSED, run(next.faults().equals("telling") ? "news" + "!".repeat(count) : ""));
+        }
+
+        assertThat(taken).contains(eleventh);
+    }
+
+    @Test
     void eachErrorPathComesOnceAndBeforeTheOtherCalls() {
         Agenda agenda = agenda(List.of(single("nack", 1), single("nack", 2)), List.of(single("nack", 3)));
         LaterMoments.SecondFault second =
