@@ -89,6 +89,9 @@ public record Exploration(
         List<String> remarks = Stream.of(
                         calibrated.remark().stream(),
                         workers.stream().flatMap(given -> given.remark().stream()),
+                        RunData.remarkOnUnrestored(
+                                workers.map(Workers::unrestored).orElse(List.of()))
+                                .stream(),
                         search.remarks().stream(),
                         Stream.of("Beyond its plan, this exploration has left " + agenda.furtherCount()
                                         + " cases untried.")

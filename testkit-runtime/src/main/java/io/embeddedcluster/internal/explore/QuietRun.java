@@ -143,6 +143,7 @@ public final class QuietRun extends Run {
                         ofMembers(world, SystemAdapter::adviceOnData)
                                 .map(Note::new)
                                 .ifPresent(failure.get()::addSuppressed);
+                        RunData.remarkOnUnrestored(List.of()).map(Note::new).ifPresent(failure.get()::addSuppressed);
                         throw failed(failure.get());
                     }
                     Baseline baseline = isBaseline ? baseline(trial, counter.counts(), countsOfSetUp, log) : null;

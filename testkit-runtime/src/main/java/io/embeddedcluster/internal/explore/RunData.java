@@ -1,10 +1,13 @@
 package io.embeddedcluster.internal.explore;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Undoes each run in the databases that outlast it. Only a database of the test's own container is known here.
@@ -14,6 +17,8 @@ import java.util.function.Supplier;
 public final class RunData {
     private static final Set<Store> STORES = ConcurrentHashMap.newKeySet();
     private static final InheritableThreadLocal<Map<Store, Runnable>> SAVED = new InheritableThreadLocal<>();
+    private static final Set<String> UNRESTORED = new ConcurrentSkipListSet<>();
+    private static final int MOST_NAMES = 10;
 
     private static volatile boolean hasOtherLeftovers;
 
@@ -34,6 +39,30 @@ public final class RunData {
     /** Notes that a database in the memory of this JVM has outlasted its link. */
     public static void noteLeftovers() {
         hasOtherLeftovers = true;
+    }
+
+    /** Notes what a run has changed in a store for good, as in {@code table orders of sql-1}. */
+    public static void noteUnrestored(String name) {
+        UNRESTORED.add(name);
+    }
+
+    /** {@return the names that this JVM has noted since the last call} */
+    public static List<String> takeUnrestored() {
+        List<String> names = List.copyOf(UNRESTORED);
+        names.forEach(UNRESTORED::remove);
+        return names;
+    }
+
+    /** {@return a sentence with the names of this JVM and of its workers} */
+    static Optional<String> remarkOnUnrestored(List<String> ofWorkers) {
+        List<String> names = Stream.concat(takeUnrestored().stream(), ofWorkers.stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("The testkit could not undo all that a run has changed, so later runs had other data: "
+                        + String.join("; ", names.subList(0, Math.min(names.size(), MOST_NAMES)))
+                        + (names.size() > MOST_NAMES ? "; and " + (names.size() - MOST_NAMES) + " more." : "."))
+                .filter(any -> !names.isEmpty());
     }
 
     /** {@return whether a run in this JVM can meet the data of earlier tests} */

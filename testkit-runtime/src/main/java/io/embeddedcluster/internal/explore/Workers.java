@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import java.util.List;
 import java.util.Optional;
 
 /** The JVMs in which the cases of one exploration run. Threading: the thread of the exploration. */
@@ -25,6 +26,9 @@ public interface Workers {
 
     /** {@return a sentence that says why a worker could not skip time} */
     Optional<String> remark();
+
+    /** {@return what the runs so far have changed in databases, and the workers could not undo} */
+    List<String> unrestored();
 
     /** Ends all workers, so that they keep no port and no file. The next run gets a new worker. */
     void discard();

@@ -46,6 +46,7 @@ final class JunitWorkers implements Workers {
     private final Deque<WorkerJvm> idle = new ConcurrentLinkedDeque<>();
     private final Set<WorkerJvm> busy = ConcurrentHashMap.newKeySet();
     private final AtomicReference<String> againstJumps = new AtomicReference<>("");
+    private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
     private volatile boolean haveUsedOtherProcess;
 
     JunitWorkers(ExtensionContext context, WorkerSettings settings, WorkerOrders.ExploredTest test) {
@@ -131,6 +132,7 @@ final class JunitWorkers implements Workers {
             }
             Executed executed = (Executed) answer;
             againstJumps.compareAndSet("", executed.obstacle());
+            unrestored.addAll(executed.unrestored());
             if (executed.hasUsedOtherProcess()) {
                 haveUsedOtherProcess = true;
             }
@@ -181,6 +183,11 @@ final class JunitWorkers implements Workers {
         return Optional.ofNullable(againstJumps.get())
                 .filter(text -> !text.isEmpty())
                 .map(text -> "The workers could not skip all idle time, because " + text + ".");
+    }
+
+    @Override
+    public List<String> unrestored() {
+        return List.copyOf(unrestored);
     }
 
     @Override

@@ -164,7 +164,11 @@ final class WorkerMain {
             }
         }
         answer(new WorkerOrders.Executed(
-                outcome, SkippedTime.takeObstacle(), SkippedTime.takeUseOfOtherProcess(), leftovers.spoilWorker()));
+                outcome,
+                SkippedTime.takeObstacle(),
+                SkippedTime.takeUseOfOtherProcess(),
+                leftovers.spoilWorker(),
+                RunData.takeUnrestored()));
     }
 
     /** JUnit wraps the failure of a resource that it closes, or adds it to an earlier failure. */

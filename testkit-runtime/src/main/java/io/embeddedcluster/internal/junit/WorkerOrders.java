@@ -37,8 +37,10 @@ final class WorkerOrders {
      *
      * @param obstacle what has kept the clock from jumping; can be empty
      * @param isSpoiled whether the worker must not execute another run
+     * @param unrestored what the run has changed in databases for good
      */
-    record Executed(Outcome outcome, String obstacle, boolean hasUsedOtherProcess, boolean isSpoiled)
+    record Executed(
+            Outcome outcome, String obstacle, boolean hasUsedOtherProcess, boolean isSpoiled, List<String> unrestored)
             implements Serializable {}
 
     /** The answer of a worker whose run has not ended in skipped time either. */
