@@ -12,7 +12,7 @@
 
   <artifactId>testkit-published</artifactId>
   <name>testkit-published</name>
-  <description>Tests as they were written for published versions. Only their packages are new: first is c08fb76, second is 5056ac1, third is a72ffe0, and fourth is 9808890d.</description>
+  <description>Tests as they were written for published versions. Only their packages are new: first is c08fb76, second is 5056ac1, third is a72ffe0, fourth is 9808890d, and fifth is d65314a3.</description>
 
   <properties>
     <!-- These sources are frozen, so no tool may demand a change. -->
@@ -149,6 +149,29 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-sql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-drop-in</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <version>1.21.4</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class WorldProgramTest {
 
-    private record Result(int status, List<String> lines) {}
+    record Result(int status, List<String> lines) {}
 
-    private static Result run(String arguments, String... commands) throws IOException, InterruptedException {
+    static Result run(String arguments, String... commands) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",

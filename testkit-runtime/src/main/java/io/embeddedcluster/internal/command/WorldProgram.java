@@ -34,6 +34,11 @@ public final class WorldProgram {
 
     /** Runs the command, and exits with its status: 0 for success, 1 for a failure, 2 for wrong arguments. */
     public static void main(String... arguments) {
+        System.exit(commandLine().execute(arguments));
+    }
+
+    /** {@return the commands and options of the program} */
+    public static CommandLine commandLine() {
         CommandLine program = new CommandLine(new WorldProgram())
                 .addSubcommand(withSystems(new Start()))
                 .addSubcommand(withSystems(new RunOnce()))
@@ -43,7 +48,7 @@ public final class WorldProgram {
         CommandLine.IParameterExceptionHandler usual = program.getParameterExceptionHandler();
         program.setParameterExceptionHandler(
                 (problem, given) -> usual.handleParseException(withoutGuess(problem), given));
-        System.exit(ProgramOptions.commandLine(program).execute(arguments));
+        return ProgramOptions.commandLine(program);
     }
 
     private static CommandLine.ParameterException withoutGuess(CommandLine.ParameterException problem) {

@@ -49,6 +49,60 @@ class SummaryFileTest {
             }
             """;
 
+    /** As {@link #VERSION_1}, with the fields that d65314a3 has added. */
+    private static final String VERSION_1_OF_D65314A3 = """
+            {
+              "format": "embedded-cluster-exploration",
+              "version": 1,
+              "test": "shop.ShopTest#counts",
+              "shard": "1/1",
+              "runs": 5,
+              "millis": 7250,
+              "remarks": [
+                "Beyond its plan, this exploration has left 3 cases untried."
+              ],
+              "untriedKinds": [
+                "kills, because the test has no instance"
+              ],
+              "bySwitch": true,
+              "cases": [
+                {
+                  "name": "lose-answer at the middle INCR of key count",
+                  "faults": [
+                    {
+                      "moment": "INCR of key count",
+                      "call": 2,
+                      "fault": "lose-answer"
+                    }
+                  ],
+                  "result": "FOUND",
+                  "failure": "expected: <3> but was: <2>",
+                  "class": "DEADLINE",
+                  "reason": "DEADLINE",
+                  "signature": "line 7",
+                  "notes": [
+                    "a key was written twice"
+                  ]
+                },
+                {
+                  "name": "close-after at the last INCR of key count",
+                  "faults": [
+                    {
+                      "moment": "INCR of key count",
+                      "call": 3,
+                      "fault": "close-after"
+                    }
+                  ],
+                  "result": "NOT_TRIED",
+                  "failure": "",
+                  "class": "NOT_TRIED",
+                  "reason": "NOT_TRIED",
+                  "triedAgo": 2
+                }
+              ]
+            }
+            """;
+
     @TempDir
     private Path folder;
 
@@ -61,6 +115,7 @@ class SummaryFileTest {
         assertThat(SummaryFile.json(read(VERSION_1))
                         .replace(",\n      \"class\": \"VIOLATION\",\n      \"reason\": \"VIOLATION\"", ""))
                 .isEqualTo(VERSION_1);
+        assertThat(SummaryFile.json(read(VERSION_1_OF_D65314A3))).isEqualTo(VERSION_1_OF_D65314A3);
     }
 
     @ParameterizedTest
