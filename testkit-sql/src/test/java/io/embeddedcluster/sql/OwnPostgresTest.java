@@ -3,9 +3,10 @@ package io.embeddedcluster.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.engine.process.ChildProcesses;
+import io.embeddedcluster.internal.engine.process.ProcessFamily;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.internal.setup.Databases;
+import io.embeddedcluster.support.DoomedJvm;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The testkit starts PostgreSQL from the PATH. */
 @Timeout(180)
@@ -50,39 +55,37 @@ class OwnPostgresTest {
                 .hasMessageContaining("syntax error at or near \"tabel\"");
     }
 
-    /** Prints the folder and the process of a server, and ends without its hooks. */
+    /** Prints the process and the folder of a server. */
     static final class Program {
         private Program() {}
 
-        public static void main(String[] arguments) throws SQLException {
+        public static void main(String[] arguments) throws SQLException, InterruptedException {
             ResultSet row = Databases.newPostgres(List.of())
                     .login()
                     .open()
                     .createStatement()
                     .executeQuery("select pg_read_file('postmaster.pid')");
             row.next();
-            System.out.println(row.getString(1));
+            // A worker ends its children in this way.
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
-            Runtime.getRuntime().halt(0);
+            System.out.println(row.getString(1));
+            Thread.currentThread().join();
         }
     }
 
-    @Test
-    void serverAndItsFilesEndWithAKilledJvm(World world) throws IOException {
-        ProcessBuilder program =
-                new ProcessBuilder(ChildProcesses.java(), "-XX:TieredStopAtLevel=1", Program.class.getName());
-        program.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        List<String> lines = program.start().inputReader().lines().toList();
+    @ParameterizedTest
+    @EnumSource
+    @EnabledOnOs(OS.LINUX)
+    void serverAndItsFilesEndWithAKilledJvm(DoomedJvm.Death death, World world) throws IOException {
+        try (DoomedJvm build = new DoomedJvm(Program.class)) {
+            ProcessHandle server =
+                    ProcessHandle.of(Long.parseLong(build.readLine())).orElseThrow();
+            Path data = Path.of(build.readLine());
 
-        world.await()
-                .until(
-                        "the files are gone",
-                        () -> !Files.exists(Path.of(lines.get(1)).getParent()));
-        world.await()
-                .until(
-                        "the server has ended",
-                        () -> ProcessHandle.of(Long.parseLong(lines.get(0)))
-                                .flatMap(server -> server.info().command())
-                                .isEmpty());
+            build.die(death);
+
+            world.await().until("the files are gone", () -> !Files.exists(data.getParent()));
+            world.await().until("the server has ended", () -> !ProcessFamily.lives(server));
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.application;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.process.PauseSignals;
+import io.embeddedcluster.internal.engine.process.ProcessFamily;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Instance;
@@ -129,10 +130,9 @@ public final class InstanceProcess implements AutoCloseable {
             Polling.await(
                     "the process has ended",
                     InstanceControl.SHUTDOWN_LIMIT,
-                    () -> all.stream().noneMatch(ProcessHandle::isAlive));
+                    () -> all.stream().noneMatch(ProcessFamily::lives));
         } finally {
-            all.forEach(ProcessHandle::destroyForcibly);
-            effects.close();
+            kill();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.application.InstanceProcess;
-import io.embeddedcluster.internal.application.ProcessFamily;
+import io.embeddedcluster.internal.engine.process.ProcessFamily;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,12 +1,8 @@
 package io.embeddedcluster.internal.engine.process;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -15,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The child processes of one cluster, and the folder with their files.
  *
- * <p>A {@link CleanupMain} runs beside them. If this JVM ends, for whatever reason, it kills the processes and deletes the folder.
+ * <p>If this JVM ends, for whatever reason, the {@link Janitor} kills the processes and deletes the folder.
  *
  * <p>Threading: any thread. Orders to processes run one after the other on a thread of their own.
  */
@@ -24,7 +20,6 @@ public final class ChildProcesses implements AutoCloseable {
     private static final int CLOSE_SECONDS = 30;
 
     private final Path folder;
-    private final Process cleanup;
     private final ExecutorService orders = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "embedded-cluster-processes");
         thread.setDaemon(true);
@@ -32,42 +27,20 @@ public final class ChildProcesses implements AutoCloseable {
     });
 
     /**
-     * Makes the folder and starts the process that cleans up.
+     * Makes the folder.
      *
      * @param ownClasses the classes of the testkit that the processes need
      * @throws UncheckedIOException if this JVM may not write files or start processes
      */
     ChildProcesses(Class<?>... ownClasses) {
         try {
-            folder = Files.createTempDirectory("embedded-cluster-");
-            copy(CleanupMain.class);
+            folder = Janitor.newFolder("cluster-");
             for (Class<?> main : ownClasses) {
-                copy(main);
+                Janitor.copyClass(main, classes());
             }
-            cleanup = new ProcessBuilder(
-                            java(),
-                            "-Xmx16m",
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            classes().toString(),
-                            CleanupMain.class.getName(),
-                            folder.toString())
-                    .redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.DISCARD)
-                    .start();
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "real servers need a temporary folder and the right to start processes: " + e.getMessage(), e);
-        }
-    }
-
-    private void copy(Class<?> main) throws IOException {
-        String file = main.getName().replace('.', '/') + ".class";
-        Path target = classes().resolve(file);
-        Files.createDirectories(target.getParent());
-        try (InputStream code = main.getResourceAsStream("/" + file)) {
-            Files.copy(Objects.requireNonNull(code), target);
         }
     }
 
@@ -109,18 +82,14 @@ public final class ChildProcesses implements AutoCloseable {
     @Override
     public void close() {
         orders.shutdown();
-        boolean hasEnded = false;
+        boolean areStarted = true;
         try {
-            boolean areStarted = orders.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-            cleanup.getOutputStream().close();
-            hasEnded = areStarted && cleanup.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS);
+            areStarted = orders.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return; // the process that cleans up goes on alone
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot end the process that cleans up after the servers", e);
         }
-        if (!hasEnded) {
+        CleanupMain.clean(folder.toFile());
+        if (!areStarted) {
             throw new IllegalStateException(
                     "the processes of the cluster did not end within " + CLOSE_SECONDS + " seconds: " + folder);
         }

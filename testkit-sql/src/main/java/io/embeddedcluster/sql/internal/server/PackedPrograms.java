@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.server;
 
+import io.embeddedcluster.internal.engine.process.CleanupMain;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -59,7 +60,7 @@ final class PackedPrograms {
                             + "): " + lacksLibrary,
                     lacksLibrary);
         } finally {
-            JanitorMain.delete(partial.toFile());
+            CleanupMain.delete(partial.toFile());
         }
     }
 

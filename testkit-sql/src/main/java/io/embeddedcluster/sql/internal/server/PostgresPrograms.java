@@ -1,10 +1,10 @@
 package io.embeddedcluster.sql.internal.server;
 
-import io.embeddedcluster.internal.engine.process.ChildProcesses;
+import io.embeddedcluster.internal.engine.process.CleanupMain;
+import io.embeddedcluster.internal.engine.process.Janitor;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,13 +30,11 @@ public final class PostgresPrograms {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int NOBODY = 65_534;
-    private static final List<String> STOP = List.of("stop", "-m", "immediate", "-D");
 
     private static @Nullable PostgresPrograms shared;
 
     private final Path bin;
-    private final Path folder =
-            Files.createTempDirectory("embedded-cluster-postgres-").toAbsolutePath();
+    private final Path folder = Janitor.newFolder("postgres-");
 
     /** PostgreSQL refuses to run as root, which is the usual user in CI. */
     private final boolean isRoot =
@@ -46,28 +44,6 @@ public final class PostgresPrograms {
     private PostgresPrograms(Path bin) throws IOException {
         this.bin = bin;
         boolean unusedHasModes = folder.toFile().setExecutable(true, !isRoot);
-        String classes = Path.of(URI.create(JanitorMain.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toString()))
-                .toString();
-        List<String> janitor = List.of(
-                ChildProcesses.java(),
-                "-Xmx16m",
-                "-Xint",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classes,
-                JanitorMain.class.getName());
-        execute(Stream.of(
-                        janitor,
-                        List.of(JanitorMain.DETACH),
-                        janitor,
-                        List.of(Long.toString(ProcessHandle.current().pid()), folder.toString()),
-                        command("pg_ctl", STOP))
-                .flatMap(List::stream)
-                .toList());
     }
 
     /** {@return whether this machine or the class path has the programs} */
@@ -118,7 +94,12 @@ public final class PostgresPrograms {
     }
 
     void stop(Path data) throws IOException {
-        run("pg_ctl", Stream.concat(STOP.stream(), Stream.of(data.toString())).toList());
+        execute(stopCommand(data));
+    }
+
+    /** A kill would leave the shared memory of the server behind. */
+    List<String> stopCommand(Path data) {
+        return command("pg_ctl", List.of("stop", "-m", "immediate", "-D", data.toString()));
     }
 
     /** The output goes to a file, because a server on Windows would keep a pipe open. */
@@ -145,7 +126,7 @@ public final class PostgresPrograms {
         } finally {
             String unusedIsNoProcessOfTest = SkippedTime.takeObstacle();
             process.destroyForcibly();
-            JanitorMain.delete(output.toFile());
+            CleanupMain.delete(output.toFile());
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.sql.internal.server;
 
+import io.embeddedcluster.internal.engine.process.CleanupMain;
+import io.embeddedcluster.internal.engine.process.Janitor;
 import io.embeddedcluster.internal.host.live.PortReservation;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import java.io.IOException;
@@ -26,6 +28,7 @@ public final class PostgresServer implements AutoCloseable {
 
     private final PostgresPrograms programs = PostgresPrograms.get();
     private final Path data = programs.newFolder();
+    private final Path stopAtEnd = Janitor.runAtEnd(programs.stopCommand(data));
     private final Template template;
     private final PortReservation port;
 
@@ -140,7 +143,8 @@ public final class PostgresServer implements AutoCloseable {
     public void close() {
         try (port) {
             programs.stop(data);
-            JanitorMain.delete(data.toFile());
+            Files.deleteIfExists(stopAtEnd);
+            CleanupMain.delete(data.toFile());
         } catch (IOException e) {
             throw new UncheckedIOException("PostgreSQL cannot stop: " + e.getMessage(), e);
         }

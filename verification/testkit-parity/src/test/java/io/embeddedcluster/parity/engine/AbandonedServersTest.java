@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.engine.process.ProcessFamily;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AbandonedServersTest {
 
     private static final String HOME = "embeddedcluster.kafka.home";
-    private static final int FEWEST_PROCESSES = 3; // the process that cleans up, a broker and a controller
+    private static final int FEWEST_PROCESSES = 2; // a broker and a controller
 
     @TempDir
     Path temporary;
@@ -40,9 +41,11 @@ class AbandonedServersTest {
 
             await("the end of all processes")
                     .atMost(Duration.ofSeconds(20))
-                    .until(() -> servers.stream().noneMatch(ProcessHandle::isAlive));
-            assertThat(temporary.toFile().list((folder, name) -> name.startsWith("embedded-cluster-")))
-                    .isEmpty();
+                    .until(() -> servers.stream().noneMatch(ProcessFamily::lives));
+            await("the end of all files")
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() -> temporary.toFile().list((folder, name) -> name.startsWith("embedded-cluster-")).length
+                            == 0);
         } finally {
             test.destroyForcibly();
         }
