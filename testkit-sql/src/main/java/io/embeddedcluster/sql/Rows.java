@@ -8,10 +8,10 @@ import io.embeddedcluster.sql.internal.engine.SqlEngine;
 import io.embeddedcluster.sql.internal.text.SqlScanner;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
+import io.embeddedcluster.sql.internal.wire.Dialect;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.EffectsCheck;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -58,12 +58,15 @@ public final class Rows {
 
     private List<String> read(OwnConnection reader) throws SQLException {
         synchronized (reader) {
-            Connection connection = reader.get();
-            try (Statement statement = connection.createStatement()) {
+            try (Statement statement = reader.get().createStatement()) {
                 statement.setQueryTimeout(QUERY_SECONDS);
-                return values(statement.executeQuery(query));
-            } finally {
-                connection.rollback();
+                // With setReadOnly, a driver would change its session, which a proxy can pass on to other clients.
+                statement.execute(engine.url().dialect() == Dialect.H2 ? "BEGIN" : "START TRANSACTION READ ONLY");
+                try {
+                    return values(statement.executeQuery(query));
+                } finally {
+                    statement.execute("ROLLBACK");
+                }
             }
         }
     }

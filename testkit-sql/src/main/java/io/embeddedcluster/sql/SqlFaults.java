@@ -54,7 +54,7 @@ public final class SqlFaults {
 
     /** Makes the open connections read-only from their next transaction on, as after a failover. They stay so, and new connections can write. */
     public void failOver() {
-        engine.failOver();
+        engine.failOver(() -> false);
     }
 
     /** {@return the faults of the connections and their bytes, in both directions} */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFaults> {
 
     private static final Pattern NAME = Pattern.compile(
-            "(?i)(INSERT|MERGE|COPY)( into [^.,]+)?|(SELECT|DELETE)( from [^.,]+)?|(UPDATE|TRUNCATE)( [^.,]+)?|(SELECT|CALL)( [^.,]+\\(\\))?");
+            "(?i)(INSERT|MERGE|COPY)( into [^.,]+)?|(SELECT|DELETE)( from [^.,]+)?|(UPDATE|TRUNCATE)( [^.,]+)?|(SELECT|CALL|DO)( [^.,]+\\(\\))?|DO block");
 
     private final RequestInjector.Plain requests;
     private final boolean areCommits;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql;
 
+import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -78,12 +79,37 @@ final class Client implements AutoCloseable {
 
     /** {@return for each statement, "ok" or the class and the codes of its exception} */
     List<String> outcomes(String... statements) {
-        return Stream.of(statements).map(this::outcome).toList();
+        return Stream.of(statements).map(sql -> outcome(() -> run(sql))).toList();
     }
 
-    private String outcome(String sql) {
+    String outcomeOfCall(String sql, String value) {
+        return outcome(() -> call(() -> {
+            try (CallableStatement statement = connection.prepareCall(sql)) {
+                statement.setString(1, value);
+                return statement.execute();
+            }
+        }));
+    }
+
+    /** {@return the name and the value of each field} */
+    String table(String sql) {
+        return call(() -> {
+            List<String> fields = new ArrayList<>();
+            try (PreparedStatement statement = connection.prepareStatement(sql);
+                    ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+                        fields.add(rows.getMetaData().getColumnLabel(column) + "=" + rows.getObject(column));
+                    }
+                }
+            }
+            return String.join(" ", fields);
+        });
+    }
+
+    private static String outcome(Runnable work) {
         try {
-            run(sql);
+            work.run();
             return "ok";
         } catch (Failure failure) {
             return failure.getMessage();

@@ -95,6 +95,35 @@ class InMemoryTest {
         assertThat(orders()).hasSize(rowCount);
     }
 
+    /** The functions of {@link #hiddenWriteKeepsItsCommit}. */
+    public static final class Functions {
+        private Functions() {}
+
+        public static int drain(Connection connection) throws SQLException {
+            try (Statement statement = connection.createStatement()) {
+                return statement.executeUpdate("merge into orders values ('coat')");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "select drain(), SELECT drain()",
+        "{call drain()}, CALL drain()",
+        "delete from jobs where drain() = 0, DELETE from jobs"
+    })
+    void hiddenWriteKeepsItsCommit(String sql, String name, World world) throws SQLException {
+        statement.execute("create alias drain for '" + Functions.class.getName() + ".drain'");
+        statement.execute("create table jobs as select 1 as id");
+        world.faults().at("COMMIT after " + name).onCall(1).inject("lose-answer");
+        statement.execute("delete from jobs where id = 2");
+        connection.commit();
+        statement.execute(sql);
+
+        assertThatThrownBy(connection::commit).hasFieldOrPropertyWithValue("SQLState", "08006");
+        assertThat(orders()).containsExactly("coat");
+    }
+
     @Test
     void killedInstanceLosesItsTransactionAndItsLocks(World world) throws SQLException {
         List<Connection> opened = new CopyOnWriteArrayList<>();

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tests of a link with each server, and with each way in which a driver sends its statements. */
 abstract class LinkContract extends LinkTestBase {
@@ -162,8 +165,9 @@ abstract class LinkContract extends LinkTestBase {
         return task;
     }
 
-    @Test
-    void deadlockIsLikeARealDeadlock() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"insert into orders values ('hat')", "rollback to savepoint s"})
+    void deadlockIsLikeARealDeadlock(String next) throws Exception {
         Client other = connect(url);
         // PostgreSQL's victim looks for the deadlock first, and MySQL's victim has written less.
         if (server == Server.POSTGRESQL) {
@@ -182,12 +186,12 @@ abstract class LinkContract extends LinkTestBase {
                                             "select pid from pg_locks where pg_backend_pid() = any(pg_blocking_pids(pid))")
                                     .isEmpty());
         }
-        List<String> real = afterSecondLock(victim);
+        List<String> real = afterSecondLock(victim, next);
         assertThat(winner.get()).containsOnly("ok");
 
         Fault fault = db.faults().statement("UPDATE stock").onCall(2).deadlock();
 
-        assertThat(afterSecondLock(withFirstLock(linked())))
+        assertThat(afterSecondLock(withFirstLock(linked()), next))
                 .isEqualTo(real)
                 .first()
                 .asString()
@@ -199,12 +203,12 @@ abstract class LinkContract extends LinkTestBase {
         victim.begin();
         victim.run(ORDER);
         victim.run(SELL_FIRST);
+        victim.run("savepoint s");
         return victim;
     }
 
-    private List<String> afterSecondLock(Client victim) {
-        return withOrders(
-                victim.outcomes(SELL_SECOND, "insert into orders values ('hat')", "commit", SELL_SECOND, "commit"));
+    private List<String> afterSecondLock(Client victim, String next) {
+        return withOrders(victim.outcomes(SELL_SECOND, next, "commit", SELL_SECOND, "commit"));
     }
 
     @Test
@@ -271,15 +275,20 @@ abstract class LinkContract extends LinkTestBase {
         assertThat(fault.timesFired()).isOne();
     }
 
+    /** {@return a pool with one open connection} */
+    private HikariDataSource pool() throws SQLException {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(db.jdbcUrl());
+        pool.setUsername(Server.USER);
+        pool.setPassword(Server.PASSWORD);
+        pool.setMaximumPoolSize(1);
+        pool.getConnection().close();
+        return pool;
+    }
+
     @Test
     void poolKeepsAnOldConnectionThatIsReadOnly() throws SQLException {
-        try (HikariDataSource pool = new HikariDataSource()) {
-            pool.setJdbcUrl(db.jdbcUrl());
-            pool.setUsername(Server.USER);
-            pool.setPassword(Server.PASSWORD);
-            pool.setMaximumPoolSize(1);
-            pool.getConnection().close();
-
+        try (HikariDataSource pool = pool()) {
             db.faults().failOver();
 
             for (boolean isAutoCommit : List.of(true, false)) {
@@ -292,6 +301,92 @@ abstract class LinkContract extends LinkTestBase {
             }
         }
         assertThat(withOrders(linked().outcomes(ORDER))).containsExactly("ok", "coat");
+    }
+
+    @Test
+    void poolThatAsksForTheRoleStoresEachWrite() throws SQLException {
+        String question = server == Server.POSTGRESQL ? "select pg_is_in_recovery()" : "select @@read_only";
+        try (HikariDataSource pool = pool()) {
+            db.faults().failOver();
+
+            for (int count = 0; count < 3; count++) {
+                Connection connection = pool.getConnection();
+                try (Statement statement = connection.createStatement();
+                        ResultSet role = statement.executeQuery(question)) {
+                    if (role.next() && role.getBoolean(1)) {
+                        pool.evictConnection(connection);
+                        connection = pool.getConnection();
+                    }
+                }
+                try (Connection checked = connection;
+                        Statement statement = checked.createStatement()) {
+                    statement.execute(ORDER);
+                }
+            }
+        }
+        assertThat(orders()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oldConnectionWritesAgainWhenTheFaultIsClosed(boolean isAutoCommit) throws SQLException {
+        String question = server == Server.POSTGRESQL ? "select pg_is_in_recovery()" : "select @@read_only";
+        Client old = linked();
+        old.connection.setAutoCommit(isAutoCommit);
+        List<String> asPrimary = admin.run(question);
+        try (Fault failover = world.faults().at("INSERT into outbox").onCall(1).inject("read-only")) {
+            linked().run("insert into outbox values ('a')");
+            assertThat(old.run(question)).isNotEqualTo(asPrimary);
+            assertThat(old.outcomes(ORDER)).doesNotContain("ok");
+            assertThat(old.outcomes("rollback", "select 1")).containsOnly("ok");
+            assertThat(failover.timesFired()).isOne();
+        }
+
+        assertThat(old.run(question)).isEqualTo(asPrimary);
+        assertThat(withOrders(old.outcomes(ORDER, "COMMIT"))).containsExactly("ok", "ok", "coat");
+    }
+
+    final void createDrain() {
+        admin.run(
+                server == Server.POSTGRESQL
+                        ? "create function drain() returns int language sql as $$" + ORDER + " returning 1$$"
+                        : "create function drain() returns int sql security invoker begin " + ORDER
+                                + "; return 1; end");
+    }
+
+    @Test
+    void functionThatWritesIsAMomentAndKeepsItsCommit() {
+        createDrain();
+        assertAnswersGetLost(client -> client.outcomes("select drain()").get(0), "SELECT drain()");
+    }
+
+    /** Loses the answer of a write of one order: first with auto-commit, and then at its COMMIT. */
+    final void assertAnswersGetLost(Function<Client, String> write, String name) {
+        Fault alone = world.faults().at(name).onCall(1).inject("lose-answer");
+        assertThat(write.apply(linked())).contains(" 08");
+        Fault selected = db.faults().commit().after(name).once().reset();
+        assertThat(write.apply(linked())).contains(" 08");
+
+        Fault atCommit = world.faults().at("COMMIT after " + name).onCall(1).inject("lose-answer");
+        Client shop = linked();
+        shop.begin();
+        assertThat(write.apply(shop)).isEqualTo("ok");
+
+        assertThat(shop.outcomes("commit")).singleElement().asString().contains(" 08");
+        assertThat(List.of(alone, selected, atCommit)).allMatch(fault -> fault.timesFired() == 1);
+        assertThat(orders()).containsExactly("coat", "coat");
+    }
+
+    @Test
+    void requestThatWritesNothingIsNoCommit() {
+        Fault fault = db.faults().commit().reset();
+        Client shop = linked();
+        assertThat(shop.outcomes("select now()", "select concat('a', 'b')")).containsOnly("ok");
+        shop.begin();
+
+        assertThat(shop.outcomes("select version()", "delete from outbox", "select count(*) from stock", "commit"))
+                .containsOnly("ok");
+        assertThat(fault.timesFired()).isZero();
     }
 
     @Test

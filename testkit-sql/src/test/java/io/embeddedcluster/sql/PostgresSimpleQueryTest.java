@@ -3,9 +3,9 @@ package io.embeddedcluster.sql;
 import org.junit.jupiter.api.Tag;
 
 @Tag("sql-servers")
-class PostgresSimpleQueryTest extends LinkContract {
+class PostgresSimpleQueryTest extends PostgresContract {
 
     PostgresSimpleQueryTest() {
-        super(Server.POSTGRESQL, "&preferQueryMode=simple");
+        super("&preferQueryMode=simple");
     }
 }

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
 @Tag("sql-servers")
-class PostgresTest extends LinkContract {
+class PostgresTest extends PostgresContract {
 
     PostgresTest() {
-        super(Server.POSTGRESQL, "");
+        super("");
     }
 
     @Test
@@ -154,18 +154,5 @@ class PostgresTest extends LinkContract {
 
         assertThat(reader.run("IDENTIFY_SYSTEM")).hasSize(1);
         assertThat(world.check().summary()).contains("db: connections with replication pass as bytes");
-    }
-
-    @Test
-    void failoverIsLikeAStandby() {
-        String[] work = {
-            ORDER, "begin", "select item from orders", "select item from orders for update", ORDER, "COMMIT"
-        };
-        Client old = linked();
-        db.faults().failOver();
-
-        assertThat(withOrders(old.outcomes(work)))
-                .isEqualTo(connect(Server.newStandby()).outcomes(work))
-                .startsWith("PSQLException 25006 0");
     }
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,7 +20,7 @@ enum Server {
     static final String USER = "shop";
     static final String PASSWORD = "secret-word";
 
-    private static final Map<Server, String> ADDRESSES = new EnumMap<>(Server.class);
+    private static final Map<String, String> ADDRESSES = new LinkedHashMap<>();
     private static final AtomicInteger DATABASE_COUNT = new AtomicInteger();
 
     /** {@return the URL of a new, empty database} */
@@ -36,9 +36,18 @@ enum Server {
                         : name + "?allowLoadLocalInfile=true&allowMultiQueries=true");
     }
 
-    /** {@return the URL of a new standby of PostgreSQL, which has an empty table of orders} */
-    static String newStandby() {
-        return POSTGRESQL.url(POSTGRESQL.start("STANDBY"), "postgres");
+    /** {@return the URL of a standby of PostgreSQL, which has an empty table of orders} */
+    static String standby() {
+        return POSTGRESQL.url(POSTGRESQL.address("STANDBY", ""), "postgres");
+    }
+
+    /**
+     * Returns the URL of a PgBouncer with one connection to PostgreSQL.
+     *
+     * @param poolMode {@code transaction} or {@code session}
+     */
+    static String pgBouncer(String poolMode) {
+        return POSTGRESQL.url(POSTGRESQL.address("PGBOUNCER", POSTGRESQL.address()), poolMode);
     }
 
     private String url(String address, String database) {
@@ -46,13 +55,17 @@ enum Server {
     }
 
     private String address() {
+        return address(name(), "");
+    }
+
+    private String address(String kind, String target) {
         synchronized (ADDRESSES) {
-            return ADDRESSES.computeIfAbsent(this, server -> start(name()));
+            return ADDRESSES.computeIfAbsent(kind, first -> start(kind, target));
         }
     }
 
     /** The script ends its server when its input ends. */
-    private String start(String kind) {
+    private String start(String kind, String target) {
         try (PortReservation port = PortReservation.forProcess(kind, 0)) {
             String address = "127.0.0.1:" + port.address().getPort();
             Path log = Path.of("target", kind + ".log");
@@ -62,7 +75,8 @@ enum Server {
                             kind,
                             String.valueOf(port.address().getPort()),
                             USER,
-                            PASSWORD)
+                            PASSWORD,
+                            target)
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();

@@ -137,14 +137,14 @@ final class SqlAdapter extends SystemAdapter {
                                         "lose-answer",
                                         1,
                                         "the COMMIT was done, and its answer was lost with the connection to {node}",
-                                        WRITES::contains)
+                                        this::isStatement)
                                 .onlyAt(SqlMoment::commits)
                                 .decides(new Verdict.Reset()),
                         FaultType.before(
                                         "lose-request",
                                         2,
                                         "the COMMIT was lost with the connection to {node}",
-                                        WRITES::contains)
+                                        this::isStatement)
                                 .onlyAt(SqlMoment::commits)
                                 .decides(new Verdict.Reset()),
                         conflict(
@@ -164,16 +164,21 @@ final class SqlAdapter extends SystemAdapter {
                                         "read-only",
                                         4,
                                         "a failover made the old connections to {node} read-only",
-                                        WRITES::contains)
+                                        this::isStatement)
                                 .onlyAt(request -> hasRealServer() && SqlMoment.commits(request))
                                 .does(this::failOver))
                 .map(fault -> fault.with(LEAVES_NO_TRACE))
                 .toList();
     }
 
+    /** The query of a function can write and commit too. */
+    private boolean isStatement(String api) {
+        return role(api) != RequestRole.NONE;
+    }
+
     /** A failover proves nothing unless an old connection writes again. */
     private void failOver(FaultContext context) {
-        engine.failOver();
+        engine.failOver(context::isClosed);
         context.release();
         context.await(NEXT_WRITE_LIMIT, engine::hasRefusedWrite);
         context.reportTarget(engine.hasRefusedWrite());
@@ -181,7 +186,7 @@ final class SqlAdapter extends SystemAdapter {
 
     /** A conflict needs a second writer. */
     private FaultType conflict(String name, String story, SqlError error, Predicate<EdgeRequest> isLikely) {
-        return FaultType.before(name, 3, story, api -> role(api) != RequestRole.NONE)
+        return FaultType.before(name, 3, story, this::isStatement)
                 .onlyAt(isLikely.and(SqlMoment.canFailWith(error)))
                 .decides(new Verdict.AnswerWithError(error.name()))
                 .with(NEEDS_NO_RECONNECT)

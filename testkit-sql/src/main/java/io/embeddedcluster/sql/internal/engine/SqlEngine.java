@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /** Runs one node that passes each connection on to a database. */
 public final class SqlEngine extends LiveEngine {
@@ -56,10 +57,7 @@ public final class SqlEngine extends LiveEngine {
         super(live);
         this.database = database;
         this.isAutomatic = isAutomatic;
-        reader = new OwnConnection(database.login(), connection -> {
-            connection.setAutoCommit(false);
-            connection.setReadOnly(true);
-        });
+        reader = new OwnConnection(database.login(), connection -> {});
         Set<Object> expecting = ConcurrentHashMap.newKeySet();
         endOfFollowing = SkippedTime.followAnswers(server.port(), () -> !expecting.isEmpty());
         recording = new PlainRecording(journal()::tick);
@@ -98,7 +96,7 @@ public final class SqlEngine extends LiveEngine {
         return database.login().url();
     }
 
-    /** {@return a read-only connection that no fault reaches} Hold its lock until the end of each transaction. */
+    /** {@return a connection with auto-commit that no fault reaches} Hold its lock until the end of each transaction. */
     public OwnConnection reader() {
         requireOpen();
         return reader;
@@ -114,14 +112,14 @@ public final class SqlEngine extends LiveEngine {
         return isAutomatic;
     }
 
-    /** Makes the present connections read-only. */
-    public void failOver() {
+    /** Makes the present connections read-only, until a condition that never blocks is true. */
+    public void failOver(BooleanSupplier isOver) {
         requireOpen();
         if (url().dialect() == Dialect.H2) {
             throw CallProtocol.refusal();
         }
         hasFailedOver.set(true);
-        Optional<Integer> unusedCount = slot.ask("fail over", SqlNode::failOver);
+        Optional<Integer> unusedCount = slot.ask("fail over", link -> link.failOver(isOver));
     }
 
     /** {@return whether connections have become read-only since the last call} */

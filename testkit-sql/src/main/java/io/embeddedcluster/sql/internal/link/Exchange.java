@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.text.SqlStatement.Trait;
 import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.Protocol;
 import io.embeddedcluster.sql.internal.wire.Request;
@@ -37,12 +38,26 @@ public final class Exchange {
     }
 
     void begin() {
+        if (hasRules() && protocol.session().commitsAtOnce()) {
+            connection.functions.learn(request, protocol, connection, this::name);
+        } else {
+            name();
+        }
+    }
+
+    private boolean hasRules() {
+        return node.host.edge().rules() != null;
+    }
+
+    private void name() {
         SqlMoment moment = connection.transaction.momentOf(request);
         if (moment == null) {
             serve(() -> connection.transaction.answered(request));
             return;
         }
-        request.statements().stream().filter(SqlStatement::comparesClock).forEach(node::noteUseOfClock);
+        request.statements().stream()
+                .filter(each -> each.has(Trait.COMPARES_CLOCK))
+                .forEach(node::noteUseOfClock);
         if (moment.writes()) {
             node.noteWriter(connection.peer());
         }
@@ -50,7 +65,7 @@ public final class Exchange {
             beginMicros = node.history.tick();
             node.history.begin(this, operation(moment, "", Outcome.INFO));
         }
-        if (node.host.edge().rules() == null) {
+        if (!hasRules()) {
             serve(() -> answered(moment, null));
             return;
         }
@@ -63,20 +78,20 @@ public final class Exchange {
         EdgeRequest atEdge = moment.atEdge(connection.peer(), request, protocol);
         connection.flush();
         connection
-                .passage(() -> serve(() -> answered(moment, atEdge)), error -> fail(moment, error))
+                .passage(
+                        () -> serve(() -> answered(moment, atEdge)),
+                        error -> fail(moment.statement(), error, () -> answered(moment, null)))
                 .admit(atEdge);
     }
 
-    /** A client can reset its settings, so each transaction of an old connection is made read-only again. */
     private void serve(Runnable then) {
-        Session session = protocol.session();
-        boolean needsSetting = connection.isOlderThanFailover()
-                && session.isLoggedIn()
-                && !session.isInTransaction()
-                && !request.statements().isEmpty();
-        askHidden(
-                needsSetting ? List.of(protocol.makeReadOnly()) : List.of(),
-                () -> connection.ask(request.bytes(), false, then));
+        Optional<SqlStatement> conflict = connection.transaction.repeatedConflict(request);
+        if (conflict.isPresent()) {
+            fail(conflict.get(), SqlError.SERIALIZATION_FAILURE, then);
+            return;
+        }
+        boolean asksForWrites = (hasRules() || node.history.isOn()) && !connection.transaction.hasWrites();
+        protocol.serve(request, new Protocol.Manner(connection.isDemoted(), asksForWrites), connection, then);
     }
 
     private void askHidden(List<ByteBuffer> requests, Runnable then) {
@@ -87,18 +102,21 @@ public final class Exchange {
         }
     }
 
-    private void fail(SqlMoment moment, SqlError error) {
-        Protocol.Detour detour = protocol.fail(request, moment.statement(), error);
+    private void fail(SqlStatement statement, SqlError error, Runnable then) {
+        if (error == SqlError.SERIALIZATION_FAILURE) {
+            connection.transaction.noteConflict(statement);
+        }
+        Protocol.Detour detour = protocol.fail(request, statement, error);
         askHidden(detour.hidden(), () -> {
             if (detour.isLastForServer()) {
-                connection.ask(detour.last(), false, () -> answered(moment, null));
+                connection.ask(detour.last(), false, then);
             } else if (error == SqlError.ENDED_SESSION) {
                 connection.answer(detour.last());
                 connection.flush();
                 connection.close("a fault has ended the session");
             } else {
                 connection.answer(detour.last());
-                answered(moment, null);
+                then.run();
             }
         });
     }
@@ -110,7 +128,7 @@ public final class Exchange {
         boolean isRolledBack =
                 isCommit && isTransactionLost && request.statements().size() == 1;
         boolean hasFailed = !session.sqlState().isEmpty();
-        if (hasFailed && connection.isOlderThanFailover()) {
+        if (hasFailed && connection.isDemoted()) {
             node.noteRefusedWrite();
         }
         boolean hasActed = connection.transaction.hasActed(moment.statement());

@@ -9,6 +9,7 @@ import io.embeddedcluster.sql.internal.wire.MySqlProtocol;
 import io.embeddedcluster.sql.internal.wire.PostgresProtocol;
 import io.embeddedcluster.sql.internal.wire.Protocol;
 import io.embeddedcluster.sql.internal.wire.Request;
+import io.embeddedcluster.sql.internal.wire.Session;
 import io.embeddedcluster.sql.internal.wire.SqlError;
 import io.embeddedcluster.sql.internal.wire.UnreadableException;
 import java.nio.BufferUnderflowException;
@@ -23,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Moves the bytes of one connection. The server gets the next request only when the client has got the last answer. */
-final class SqlConnection {
+final class SqlConnection implements Protocol.Server {
 
     /** The link reads no more if so many bytes wait behind a request or an answer. */
     private static final int MOST_WAITING_BYTES = 4 << 20;
@@ -44,6 +45,7 @@ final class SqlConnection {
     final SqlNode node;
     final Protocol protocol;
     final Transaction transaction;
+    final WritingFunctions functions = new WritingFunctions();
     private final ConnectionFacts facts;
     private final Stream client;
     private final int failoverCount;
@@ -58,6 +60,7 @@ final class SqlConnection {
     private @Nullable Runnable whenAnswered;
 
     private boolean isAnswerHidden;
+    private boolean isDemoted;
     private boolean getsUnaskedMessages;
     private boolean hasClientLeft;
     private boolean hasServerLeft;
@@ -75,7 +78,7 @@ final class SqlConnection {
             case MYSQL -> new MySqlProtocol(node.server.allowsTls());
             case H2 -> new CallProtocol();
         };
-        transaction = new Transaction(node.host.name().value(), protocol.session());
+        transaction = new Transaction(node.host.name().value(), protocol.session(), functions);
     }
 
     /** Connects to the server, and returns the handler of the client. */
@@ -109,8 +112,9 @@ final class SqlConnection {
         return !hasClientLeft;
     }
 
-    boolean isOlderThanFailover() {
-        return failoverCount < node.failoverCount();
+    /** {@return whether the present request meets a server that takes no writes} A transaction from before the failover may end first. */
+    boolean isDemoted() {
+        return isDemoted;
     }
 
     private void advance() {
@@ -135,7 +139,12 @@ final class SqlConnection {
             hasMoved = readServer() || readClient();
         }
         switch (mode) {
-            case READS -> flush();
+            case READS -> {
+                // A hidden request can follow an answer, which must still pass the edge.
+                if (!isAnswerHidden || hasServerLeft) {
+                    flush();
+                }
+            }
             case PASSES_BYTES -> {
                 flush();
                 pass(ofServer, client);
@@ -195,7 +204,7 @@ final class SqlConnection {
             return true;
         }
         ByteBuffer message = read(protocol::nextMessage, ofServer);
-        if (message != null && (!isAnswerHidden || protocol.isUnasked(message))) {
+        if (message != null && message.hasRemaining() && (!isAnswerHidden || protocol.isUnasked(message))) {
             forClient.add(message);
             getsUnaskedMessages |= next == null && protocol.session().isLoggedIn();
             if (protocol.isNotification(message)) {
@@ -217,6 +226,10 @@ final class SqlConnection {
         if (request != null) {
             flush();
             facts.noteRequest(request, protocol.session());
+            Session session = protocol.session();
+            isDemoted = session.isLoggedIn()
+                    && (isDemoted || !session.isInTransaction())
+                    && node.hasFailoverAfter(failoverCount);
             exchange = new Exchange(this, request);
             exchange.begin();
         }
@@ -237,16 +250,17 @@ final class SqlConnection {
         return null;
     }
 
-    /** Sends a request to the server. The end of the answer waits for {@link #flush}. */
-    void ask(ByteBuffer request, boolean isHidden, Runnable then) {
+    /** The end of the answer waits for {@link #flush}. */
+    @Override
+    public void ask(ByteBuffer request, boolean isHidden, Runnable then) {
         protocol.expectAnswer(request);
         isAnswerHidden = isHidden;
         whenAnswered = then;
         server().send(request.duplicate());
     }
 
-    /** Sends a message to the client, as if the server had sent it. */
-    void answer(ByteBuffer message) {
+    @Override
+    public void answer(ByteBuffer message) {
         WaitingBytes bytes = new WaitingBytes();
         bytes.add(message);
         Optional.ofNullable(protocol.nextMessage(bytes)).ifPresent(forClient::add);

@@ -3,7 +3,6 @@ package io.embeddedcluster.sql.internal.link;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
-import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.Protocol;
 import io.embeddedcluster.sql.internal.wire.Request;
 import io.embeddedcluster.sql.internal.wire.SqlError;
@@ -47,12 +46,17 @@ public record SqlMoment(SqlStatement statement, String object, List<SqlStatement
     }
 
     boolean writes() {
-        return statement.verb().writes() || statement.verb() == Verb.COMMIT;
+        return statement.verb().writes() || !committed.isEmpty();
     }
 
     EdgeRequest atEdge(String peer, Request request, Protocol protocol) {
         SortedSet<RequestSubject> subjects = new TreeSet<>(Set.of(RequestSubject.phrase(object)));
-        request.statements().forEach(each -> subjects.add(new RequestSubject(RUNS, each.words())));
+        statement.furtherWrites().stream()
+                .filter(each -> each.verb() == statement.verb())
+                .forEach(each -> subjects.add(RequestSubject.phrase(each.object())));
+        request.statements().stream()
+                .flatMap(SqlStatement::parts)
+                .forEach(each -> subjects.add(new RequestSubject(RUNS, each.words())));
         committed.forEach(each -> subjects.add(new RequestSubject(COMMITS, each.words())));
         Stream.of(SqlError.values())
                 .filter(error -> protocol.canFail(request, statement, error))

@@ -5,12 +5,14 @@ import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.wire.Dialect;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /** Passes each connection on to the database. */
 public final class SqlNode implements NodeProgram {
@@ -30,7 +32,9 @@ public final class SqlNode implements NodeProgram {
     private final Set<String> facts = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
     private boolean hasRefusedWrite;
-    private int failoverCount;
+
+    /** Says for each failover whether it is over. */
+    private final List<BooleanSupplier> failovers = new ArrayList<>();
 
     /**
      * The database behind a link.
@@ -53,11 +57,16 @@ public final class SqlNode implements NodeProgram {
         host.network().listen(client -> new SqlConnection(this, client).open());
     }
 
-    /** Makes the present connections read-only, and returns how often this has happened. */
-    public int failOver() {
+    /**
+     * Makes the present connections read-only, and returns how often this has happened.
+     *
+     * @param isOver must not block; when it is true, the connections can write again
+     */
+    public int failOver(BooleanSupplier isOver) {
         host.journal().record("connections-read-only", "reason=failover");
         hasRefusedWrite = false;
-        return ++failoverCount;
+        failovers.add(isOver);
+        return failoverCount();
     }
 
     void noteRefusedWrite() {
@@ -79,7 +88,13 @@ public final class SqlNode implements NodeProgram {
     }
 
     int failoverCount() {
-        return failoverCount;
+        return failovers.size();
+    }
+
+    /** {@return whether a failover lasts that has come after so many failovers} */
+    boolean hasFailoverAfter(int count) {
+        return count < failovers.size()
+                && !failovers.subList(count, failovers.size()).stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 
     void noteUnread(String peer, String feature) {

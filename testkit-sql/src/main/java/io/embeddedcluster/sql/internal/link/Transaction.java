@@ -4,28 +4,32 @@ import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.Request;
 import io.embeddedcluster.sql.internal.wire.Session;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The writes of one connection that wait for their COMMIT. */
+/** The transaction of one connection: its writes, its locks and its conflicts. */
 final class Transaction {
-
-    private static final int MOST_WRITES = 100;
 
     private final String link;
     private final Session session;
-    private final Map<String, SqlStatement> writes = new LinkedHashMap<>();
+    private final WritingFunctions functions;
+    private final OpenWrites writes = new OpenWrites();
+
+    /** The statement that has got a serialization failure, for each table. */
+    private final Map<String, SqlStatement> conflicts = new LinkedHashMap<>();
+
     private boolean holdsLocks;
 
     /** MySQL ends the transaction at a deadlock, but its client may not know this. */
     private boolean isUndone;
 
-    Transaction(String link, Session session) {
+    Transaction(String link, Session session, WritingFunctions functions) {
         this.link = link;
         this.session = session;
+        this.functions = functions;
     }
 
     /** {@return whether the server has given up the writes, so that a COMMIT stores nothing} */
@@ -33,11 +37,36 @@ final class Transaction {
         return isUndone || session.isAborted();
     }
 
+    boolean hasWrites() {
+        return !writes.isEmpty();
+    }
+
+    void noteConflict(SqlStatement statement) {
+        conflicts.putIfAbsent(statement.target(), statement);
+    }
+
+    /**
+     * Returns the statement that meets an earlier conflict again. A rollback to a savepoint keeps the snapshot, so the rows of the other transaction stay
+     * out of reach. The link does not know these rows, and takes their whole table.
+     */
+    Optional<SqlStatement> repeatedConflict(Request request) {
+        return conflicts.isEmpty()
+                ? Optional.empty()
+                : request.statements().stream()
+                        .takeWhile(each -> !each.endsTransaction())
+                        .filter(this::meetsConflict)
+                        .findFirst();
+    }
+
+    private boolean meetsConflict(SqlStatement statement) {
+        SqlStatement earlier = conflicts.get(statement.target());
+        return earlier != null && (statement.waitsForRows() || (statement.verb().writes() && !earlier.waitsForRows()));
+    }
+
     /** {@return the moment of a request that the server has not seen yet; null if the request is no work} */
     @Nullable
     SqlMoment momentOf(Request request) {
-        Map<String, SqlStatement> open =
-                new LinkedHashMap<>(request.statements().stream().anyMatch(this::beginsAgain) ? Map.of() : writes);
+        OpenWrites open = request.statements().stream().anyMatch(this::beginsAgain) ? new OpenWrites() : writes.copy();
         boolean commitsAtOnce = session.commitsAtOnce();
         SqlStatement main = null;
         for (SqlStatement statement : request.statements()) {
@@ -46,14 +75,16 @@ final class Transaction {
                 return new SqlMoment(statement, "to " + link, List.of(), false);
             }
             if (verb == Verb.COMMIT && !open.isEmpty()) {
-                return new SqlMoment(
-                        statement, "after " + words(open.values()), List.copyOf(open.values()), holdsLocks);
+                return new SqlMoment(statement, "after " + open.words(), open.all(), holdsLocks);
             }
             if (verb.writes() ? main == null || !main.verb().writes() : verb == Verb.SELECT && main == null) {
                 main = statement;
             }
             commitsAtOnce &= verb != Verb.BEGIN;
-            add(open, statement);
+            if (statement.endsTransaction()) {
+                open.clear();
+            }
+            open.add(statement, true, runsOnlyCode(statement));
         }
         return main == null
                 ? null
@@ -61,19 +92,16 @@ final class Transaction {
                         main,
                         main.object(),
                         commitsAtOnce
-                                ? open.values().stream()
-                                        .filter(each -> each.verb().writes())
+                                ? open.all().stream()
+                                        .filter(each -> each.verb().writes() || functions.contain(each))
                                         .toList()
                                 : List.of(),
                         holdsLocks);
     }
 
-    private static void add(Map<String, SqlStatement> open, SqlStatement statement) {
-        if (ends(statement)) {
-            open.clear();
-        } else if ((statement.verb().writes() || statement.isCall()) && open.size() < MOST_WRITES) {
-            open.putIfAbsent(statement.words(), statement);
-        }
+    /** Such a statement counts as a write unless the server says otherwise. */
+    private static boolean runsOnlyCode(SqlStatement statement) {
+        return statement.isCall() || statement.verb() == Verb.DO;
     }
 
     /** The client may repeat its whole transaction without a ROLLBACK. */
@@ -81,44 +109,38 @@ final class Transaction {
         return isUndone && (statement.verb() == Verb.BEGIN || statement.verb().writes());
     }
 
-    private static boolean ends(SqlStatement statement) {
-        return statement.verb() == Verb.COMMIT || statement.verb() == Verb.ROLLBACK;
-    }
-
-    /** A function such as {@code nextval} runs only in some transactions, so it stands in the name only if nothing else does. */
-    private static String words(Collection<SqlStatement> all) {
-        boolean hasWrites = all.stream().anyMatch(each -> each.verb().writes());
-        Map<Verb, String> byVerb = new LinkedHashMap<>();
-        all.stream()
-                .filter(each -> each.verb().writes() || !hasWrites)
-                .forEach(each ->
-                        byVerb.merge(each.verb(), each.words(), (earlier, own) -> earlier + ", " + each.target()));
-        return String.join(" and ", byVerb.values());
-    }
-
-    /** {@return whether the last answer shows that a statement has done something} Some statements report no rows. */
+    /** {@return whether the last answer shows that a statement has done something} */
     boolean hasActed(SqlStatement statement) {
+        return hasReported(statement) || (statement.mayHideWrites() && hasWritten(statement));
+    }
+
+    /** Some statements report no rows. */
+    private boolean hasReported(SqlStatement statement) {
         return session.sqlState().isEmpty()
                 && switch (statement.verb()) {
-                    case CALL, TRUNCATE, COMMIT, LOGIN -> true;
+                    case CALL, DO, TRUNCATE, COMMIT, LOGIN -> true;
                     default -> session.rowCount() != 0;
                 };
+    }
+
+    private boolean hasWritten(SqlStatement statement) {
+        return session.sqlState().isEmpty()
+                && session.hasWritten().orElse(runsOnlyCode(statement) && hasReported(statement));
     }
 
     /** Learns from the answer to a request. */
     void answered(Request request) {
         for (SqlStatement statement : request.statements()) {
-            if (ends(statement) || beginsAgain(statement)) {
+            if (statement.endsTransaction() || beginsAgain(statement)) {
                 clear();
             }
-            if (hasActed(statement)) {
-                add(writes, statement);
-                holdsLocks |= statement.verb().writes() || statement.waitsForRows();
-            }
+            writes.add(statement, hasReported(statement), hasWritten(statement));
+            holdsLocks |= hasActed(statement) && (statement.verb().writes() || statement.waitsForRows());
         }
         if (!session.isInTransaction()) {
             isUndone |= session.isAborted();
             holdsLocks = false;
+            conflicts.clear();
             if (!isUndone) {
                 clear();
             }
@@ -127,6 +149,7 @@ final class Transaction {
 
     private void clear() {
         writes.clear();
+        conflicts.clear();
         holdsLocks = false;
         isUndone = false;
     }

@@ -4,6 +4,7 @@ import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
@@ -75,6 +76,17 @@ final class LinkedConnection extends Wrapper<Connection> {
                     channel.call(type(), "", millis(limitSeconds), new PendingCall(question, any -> 0)), true);
         } catch (SQLException isLost) {
             return false;
+        }
+    }
+
+    /** {@return whether a transaction is open, and has changes} */
+    boolean hasWritten() throws SQLException {
+        if (target.isClosed() || target.getAutoCommit()) {
+            return false;
+        }
+        try (Statement statement = target.createStatement();
+                ResultSet id = statement.executeQuery("SELECT TRANSACTION_ID()")) {
+            return id.next() && id.getString(1) != null;
         }
     }
 

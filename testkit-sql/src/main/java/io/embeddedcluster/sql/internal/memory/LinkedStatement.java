@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.memory;
 
+import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import io.embeddedcluster.sql.internal.wire.Session;
 import java.lang.reflect.Method;
 import java.sql.ResultSet;
@@ -53,7 +54,12 @@ final class LinkedStatement extends Wrapper<Statement> {
         }
         return sql == null
                 ? pass(method, arguments)
-                : connection.send(sql, opener -> pass(method, arguments), this::rowCount);
+                : connection.send(sql, opener -> pass(method, arguments), this::reportedCount);
+    }
+
+    private long reportedCount(@Nullable Object result) throws SQLException {
+        long count = rowCount(result);
+        return count == 0 && connection.hasWritten() ? CallProtocol.WRITTEN_WITHOUT_ROWS : count;
     }
 
     private long rowCount(@Nullable Object result) throws SQLException {

@@ -20,7 +20,7 @@ public record SqlScanner(boolean isMySql, boolean hasBackslashEscapes) {
         List<SqlStatement> statements = new ArrayList<>();
         for (Token first = tokenizer.next(); first != null; first = tokenizer.next()) {
             if (!first.key().equals(";")) {
-                statements.add(new StatementWords(untilSemicolon(first, tokenizer))
+                statements.add(new StatementWords(untilSemicolon(first, tokenizer), isMySql)
                         .read()
                         .at(bytes.position() + first.index()));
             }

@@ -1,17 +1,20 @@
 package io.embeddedcluster.sql.internal.text;
 
+import io.embeddedcluster.sql.internal.text.SqlStatement.Trait;
 import io.embeddedcluster.sql.internal.text.Tokenizer.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds the verb and the first table in the tokens of one statement. */
-record StatementWords(List<Token> tokens) {
+record StatementWords(List<Token> tokens, boolean isMySql) {
 
     private static final Set<String> BEFORE_TABLE = Set.of(
             "INTO",
@@ -37,31 +40,80 @@ record StatementWords(List<Token> tokens) {
             "UTC_TIMESTAMP",
             "SYSDATE");
     private static final Pattern CATALOG = Pattern.compile("PG_.*|(INFORMATION|PERFORMANCE)_SCHEMA|MYSQL|DUAL");
+    private static final Set<String> PASSIVE = BuiltInFunctions.words(
+            "SET RESET SHOW USE DISCARD DEALLOCATE VACUUM UNLOCK XA RELEASE BEGIN START COMMIT END ROLLBACK ABORT");
+    private static final Set<String> OF_SCHEMA = BuiltInFunctions.words("CREATE ALTER DROP RENAME TRUNCATE");
+    private static final Set<String> OF_ROLE = BuiltInFunctions.words("""
+            PG_IS_IN_RECOVERY IN_HOT_STANDBY CURRENT_SETTING PG_SETTINGS TRANSACTION_READ_ONLY
+            READ_ONLY SUPER_READ_ONLY INNODB_READ_ONLY VARIABLES GLOBAL_VARIABLES SESSION_VARIABLES
+            """);
     private static final SqlStatement OTHER = SqlStatement.of(Verb.OTHER);
 
     SqlStatement read() {
         // MariaDB's driver puts its timeout before the statement.
         SqlStatement found = from(key(0).equals("SET") && key(1).equals("STATEMENT") ? find("FOR") + 1 : 0);
-        boolean maySetIsolation = key(0).equals("SET")
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        traits.addAll(found.traits());
+        note(traits, Trait.MAY_SET_ISOLATION, maySetIsolation());
+        note(traits, Trait.COMPARES_CLOCK, hasAny(CLOCKS, find("WHERE")));
+        note(traits, Trait.RUNS_CODE, found.verb() == Verb.SELECT && !locksRows() && runsCode());
+        note(traits, Trait.IS_PASSIVE, isPassive(found));
+        note(traits, Trait.CHANGES_TABLES, changesTables());
+        note(traits, Trait.ASKS_FOR_ROLE, !key(0).equals("SET") && hasAny(OF_ROLE, 0));
+        return new SqlStatement(found.verb(), found.target(), traits, found.furtherWrites(), 0);
+    }
+
+    private static void note(Set<Trait> traits, Trait trait, boolean holds) {
+        if (holds) {
+            traits.add(trait);
+        }
+    }
+
+    private boolean maySetIsolation() {
+        return key(0).equals("SET")
                 || key(0).equals("RESET")
                 || key(0).equals("DISCARD")
                 || has("ISOLATION")
                 || has("SET_CONFIG");
-        boolean comparesClock =
-                tokens.subList(find("WHERE"), tokens.size()).stream().anyMatch(token -> CLOCKS.contains(token.key()));
-        return new SqlStatement(found.verb(), found.target(), found.waitsForRows(), maySetIsolation, comparesClock, 0);
+    }
+
+    private boolean locksRows() {
+        return has("FOR") && (has("UPDATE") || has("SHARE"));
+    }
+
+    private boolean runsCode() {
+        return functionOfUser().isPresent() && !hasAny(BuiltInFunctions.OF_LAST_STATEMENT, 0);
+    }
+
+    private OptionalInt functionOfUser() {
+        return IntStream.range(0, tokens.size())
+                .filter(index -> key(index + 1).equals("(")
+                        && !tokens.get(index).name().isEmpty()
+                        && !BuiltInFunctions.contain(key(index)))
+                .findFirst();
+    }
+
+    private boolean isPassive(SqlStatement found) {
+        return !found.verb().writes()
+                && !has("ATOMIC")
+                && (PASSIVE.contains(key(0)) || (key(0).equals("SELECT") && found.verb() == Verb.OTHER && !has("INTO")))
+                && found.verb() != Verb.SELECT
+                && functionOfUser().isEmpty();
+    }
+
+    private boolean changesTables() {
+        return OF_SCHEMA.contains(key(0))
+                ? !has("TEMPORARY") && !has("PREPARE")
+                : key(0).equals("LOCK") && has("WRITE");
     }
 
     private SqlStatement from(int index) {
         return switch (key(index)) {
             case "SELECT", "(" -> query();
-            case "WITH" ->
-                IntStream.range(index + 1, tokens.size())
-                        .filter(each -> WRITES.contains(key(each))
-                                && (key(each - 1).equals("(") || key(each - 1).equals(")")))
-                        .mapToObj(this::from)
-                        .findFirst()
-                        .orElseGet(this::query);
+            case "WITH" -> with(index);
+            // JDBC writes a call as {call place(?)} or {? = call place(?)}.
+            case "{", "?" -> has("CALL") ? from(find("CALL")) : OTHER;
+            case "DO" -> block();
             case "INSERT" -> ofTable(Verb.INSERT, index, has("UPDATE"));
             case "REPLACE" -> ofTable(Verb.INSERT, index, true);
             case "UPDATE" -> ofTable(Verb.UPDATE, index, true);
@@ -71,7 +123,7 @@ record StatementWords(List<Token> tokens) {
             case "LOAD" -> has("TABLE") ? ofTable(Verb.COPY, find("TABLE"), false) : OTHER;
             case "COPY" ->
                 key(index + 1).equals("(") ? query() : ofTable(has("TO") ? Verb.SELECT : Verb.COPY, index, false);
-            case "CALL" -> new SqlStatement(Verb.CALL, name(index + 1) + "()", false, false, false, 0);
+            case "CALL" -> SqlStatement.of(Verb.CALL, name(index + 1) + "()");
             case "BEGIN" -> has("ATOMIC") ? OTHER : SqlStatement.of(Verb.BEGIN);
             case "START" -> has("TRANSACTION") ? SqlStatement.of(Verb.BEGIN) : OTHER;
             case "COMMIT", "END" -> SqlStatement.of(Verb.COMMIT);
@@ -82,14 +134,33 @@ record StatementWords(List<Token> tokens) {
         };
     }
 
+    private SqlStatement with(int index) {
+        List<SqlStatement> writes = IntStream.range(index + 1, tokens.size())
+                .filter(each -> WRITES.contains(key(each))
+                        && (key(each - 1).equals("(") || key(each - 1).equals(")")))
+                .mapToObj(this::from)
+                .toList();
+        if (writes.isEmpty()) {
+            return query();
+        }
+        SqlStatement first = writes.get(0);
+        return new SqlStatement(first.verb(), first.target(), first.traits(), writes.subList(1, writes.size()), 0);
+    }
+
+    /** PostgreSQL's DO has a block of code. MySQL's DO has expressions, and {@code DO 1} is a health check. */
+    private SqlStatement block() {
+        if (!isMySql) {
+            return SqlStatement.of(Verb.DO, "block");
+        }
+        OptionalInt function = functionOfUser();
+        return function.isPresent() ? SqlStatement.of(Verb.DO, name(function.getAsInt()) + "()") : OTHER;
+    }
+
     private SqlStatement ofTable(Verb verb, int verbIndex, boolean locksRows) {
-        return new SqlStatement(
-                verb,
-                name(tableAfter(verbIndex)),
-                locksRows && !key(find("SKIP") + 1).equals("LOCKED") && !has("NOWAIT"),
-                false,
-                false,
-                0);
+        String table = name(tableAfter(verbIndex));
+        return locksRows && !key(find("SKIP") + 1).equals("LOCKED") && !has("NOWAIT")
+                ? SqlStatement.of(verb, table, Trait.WAITS_FOR_ROWS)
+                : SqlStatement.of(verb, table);
     }
 
     /** {@code EXTRACT(day FROM placed)} names no table, so each bracket remembers whether it has a query. */
@@ -118,21 +189,23 @@ record StatementWords(List<Token> tokens) {
     private SqlStatement queryFrom(int fromIndex) {
         int table = tableAfter(fromIndex);
         if (CATALOG.matcher(key(table)).matches()) {
-            return OTHER;
+            return key(table).equals("DUAL") && runsCode() ? call(find("SELECT") + 1) : OTHER;
         }
-        return key(lastPart(table) + 1).equals("(")
-                ? call(table)
-                : ofTable(Verb.SELECT, fromIndex, has("FOR") && (has("UPDATE") || has("SHARE")));
+        return key(lastPart(table) + 1).equals("(") ? call(table) : ofTable(Verb.SELECT, fromIndex, locksRows());
     }
 
-    /** Without a table and without arguments, a query is a health check, such as {@code SELECT now()}. */
+    /** A query of a built-in function without arguments is a health check, such as {@code SELECT now()}. */
     private SqlStatement call(int index) {
         int end = lastPart(index);
-        return !name(index).isEmpty()
-                        && key(end + 1).equals("(")
-                        && !key(end + 2).equals(")")
-                ? new SqlStatement(Verb.SELECT, name(index) + "()", false, false, false, 0)
-                : OTHER;
+        if (name(index).isEmpty() || !key(end + 1).equals("(")) {
+            return OTHER;
+        }
+        if (!key(end + 2).equals(")")) {
+            return SqlStatement.of(Verb.SELECT, name(index) + "()");
+        }
+        return BuiltInFunctions.contain(key(end))
+                ? OTHER
+                : SqlStatement.of(Verb.SELECT, name(index) + "()", Trait.HAS_NO_ARGUMENTS);
     }
 
     private int tableAfter(int index) {
@@ -162,6 +235,10 @@ record StatementWords(List<Token> tokens) {
 
     private boolean has(String word) {
         return find(word) < tokens.size();
+    }
+
+    private boolean hasAny(Set<String> words, int fromIndex) {
+        return IntStream.range(fromIndex, tokens.size()).anyMatch(index -> words.contains(key(index)));
     }
 
     private int find(String word) {

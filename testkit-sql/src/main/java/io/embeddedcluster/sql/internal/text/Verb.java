@@ -10,6 +10,7 @@ public enum Verb {
     COPY,
     TRUNCATE,
     CALL,
+    DO,
     BEGIN,
     COMMIT,
     ROLLBACK,
@@ -21,7 +22,7 @@ public enum Verb {
     /** {@return whether the statement can change rows} */
     public boolean writes() {
         return switch (this) {
-            case INSERT, UPDATE, DELETE, MERGE, COPY, TRUNCATE, CALL -> true;
+            case INSERT, UPDATE, DELETE, MERGE, COPY, TRUNCATE, CALL, DO -> true;
             default -> false;
         };
     }

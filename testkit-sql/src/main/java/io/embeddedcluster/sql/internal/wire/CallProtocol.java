@@ -25,6 +25,9 @@ public final class CallProtocol implements Protocol {
     /** The type of a request without auto-commit. */
     public static final char IN_TRANSACTION = 'T';
 
+    /** The number of rows in an answer that has no rows, although its transaction has written. */
+    public static final long WRITTEN_WITHOUT_ROWS = Long.MIN_VALUE;
+
     private final Session session = new Session();
     private final SqlScanner scanner = new SqlScanner(false, false);
     private boolean isAnswered = true;
@@ -89,7 +92,9 @@ public final class CallProtocol implements Protocol {
     public @Nullable ByteBuffer nextMessage(WaitingBytes ofServer) {
         ByteBuffer message = PostgresMessages.take(ofServer);
         if (message != null) {
-            session.rowCount = message.getLong(PostgresMessages.HEAD_BYTES);
+            long count = message.getLong(PostgresMessages.HEAD_BYTES);
+            session.rowCount = count == WRITTEN_WITHOUT_ROWS ? 0 : count;
+            session.hasWritten = count == WRITTEN_WITHOUT_ROWS ? Optional.of(true) : Optional.empty();
             session.sqlState = StandardCharsets.UTF_8.decode(textOf(message)).toString();
             isAnswered = true;
         }
@@ -118,11 +123,6 @@ public final class CallProtocol implements Protocol {
 
     @Override
     public Detour fail(Request request, SqlStatement statement, SqlError error) {
-        throw refusal();
-    }
-
-    @Override
-    public ByteBuffer makeReadOnly() {
         throw refusal();
     }
 

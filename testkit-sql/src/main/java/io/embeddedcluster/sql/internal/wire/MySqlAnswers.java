@@ -2,7 +2,9 @@ package io.embeddedcluster.sql.internal.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Follows the messages of MySQL until a command has its whole answer. */
@@ -17,6 +19,8 @@ final class MySqlAnswers {
     private static final int MORE_RESULTS = 1 << 3;
     private static final int HAS_CURSOR = 1 << 6;
     private static final int NO_BACKSLASH_ESCAPES = 1 << 9;
+    private static final int READ_ONLY_TRANSACTION = 1 << 13;
+    private static final Pattern MET_ROWS = Pattern.compile("(matched|Records): [1-9]");
 
     /** The next message of the server. */
     enum Expected {
@@ -38,6 +42,11 @@ final class MySqlAnswers {
     private long skippedCount;
 
     private int status;
+
+    /** The index of the status in the payload of the last message; 0 if it has no status. */
+    private int statusIndex;
+
+    private int preparedId;
     private int errorCode;
     private boolean wantsFile;
 
@@ -60,6 +69,24 @@ final class MySqlAnswers {
         return (status & NO_BACKSLASH_ESCAPES) == 0;
     }
 
+    boolean isReadOnly() {
+        return (status & READ_ONLY_TRANSACTION) != 0;
+    }
+
+    int preparedId() {
+        return preparedId;
+    }
+
+    /** {@return the last message with a status that shows no transaction} */
+    ByteBuffer withoutTransaction(ByteBuffer message) {
+        if (statusIndex == 0) {
+            return message;
+        }
+        ByteBuffer copy = MySqlPackets.copy(message);
+        MySqlPackets.payload(copy).putChar(statusIndex, (char) (status & ~(IN_TRANSACTION | READ_ONLY_TRANSACTION)));
+        return copy;
+    }
+
     /** {@return the code if the last message was an error, and otherwise 0} */
     int errorCode() {
         return errorCode;
@@ -76,6 +103,7 @@ final class MySqlAnswers {
 
     void read(ByteBuffer payload) {
         int first = Byte.toUnsignedInt(payload.get(0));
+        statusIndex = 0;
         errorCode = first == MySqlPackets.ERROR ? payload.getChar(1) : 0;
         if (first == MySqlPackets.ERROR) {
             readError(payload);
@@ -86,9 +114,9 @@ final class MySqlAnswers {
                 case NOTHING, ONE_MESSAGE -> Expected.NOTHING;
                 case LOGIN -> first == MySqlPackets.OK ? readOk(payload) : Expected.LOGIN;
                 case PREPARATION -> readPreparation(payload);
-                case RESULT -> first == MySqlPackets.OK ? readOk(payload) : readResult(first, payload);
+                case RESULT -> first == MySqlPackets.OK ? readWrite(payload) : readResult(first, payload);
                 case END_OF_COLUMNS ->
-                    (payload.getChar(3) & HAS_CURSOR) == 0 ? Expected.ROWS : readStatus(payload.getChar(3));
+                    (payload.getChar(3) & HAS_CURSOR) == 0 ? Expected.ROWS : readStatus(payload.position(3));
                 case ROWS -> readRow(first, payload);
             };
         }
@@ -112,10 +140,27 @@ final class MySqlAnswers {
         session.isLoggedIn = true;
         session.rowCount += MySqlPackets.number(payload.position(1));
         long unusedInsertId = MySqlPackets.number(payload);
-        return readStatus(payload.getChar());
+        return readStatus(payload);
     }
 
-    private Expected readStatus(int flags) {
+    /**
+     * MySQL tells of the writes of a transaction only after a setting, or with a question that would replace the warnings. But a write that has changed
+     * no row runs triggers only if it has met a row. It then counts this row, or warns of it.
+     */
+    private Expected readWrite(ByteBuffer payload) {
+        Expected next = readOk(payload);
+        if (session.rowCount == 0
+                && (payload.getChar() > 0
+                        || MET_ROWS.matcher(StandardCharsets.ISO_8859_1.decode(payload))
+                                .find())) {
+            session.hasWritten = Optional.of(true);
+        }
+        return next;
+    }
+
+    private Expected readStatus(ByteBuffer payload) {
+        statusIndex = payload.position();
+        int flags = payload.getChar();
         status = flags;
         session.isInTransaction = (flags & IN_TRANSACTION) != 0;
         session.isAutoCommit = (flags & AUTO_COMMIT) != 0;
@@ -124,7 +169,8 @@ final class MySqlAnswers {
     }
 
     private Expected readPreparation(ByteBuffer payload) {
-        whenPrepared.accept(payload.getInt(1));
+        preparedId = payload.getInt(1);
+        whenPrepared.accept(preparedId);
         boolean hasColumns = payload.limit() <= 12 || payload.get(12) != 0;
         skippedCount = IntStream.of(payload.getChar(5), payload.getChar(7))
                 .filter(count -> count > 0)
@@ -149,6 +195,6 @@ final class MySqlAnswers {
             session.rowCount++;
             return Expected.ROWS;
         }
-        return handshake.hasEofPackets() ? readStatus(payload.getChar(3)) : readOk(payload);
+        return handshake.hasEofPackets() ? readStatus(payload.position(3)) : readOk(payload);
     }
 }

@@ -20,7 +20,7 @@ final class MySqlHandshake {
 
     /** {@return the greeting for the client} */
     ByteBuffer readGreeting(ByteBuffer greeting, boolean allowsTls) {
-        ByteBuffer copy = ByteBuffer.allocate(greeting.limit()).put(greeting).flip();
+        ByteBuffer copy = MySqlPackets.copy(greeting);
         ByteBuffer payload = MySqlPackets.payload(copy);
         if (Byte.toUnsignedInt(payload.get(0)) == MySqlPackets.ERROR) {
             return copy;
@@ -64,6 +64,14 @@ final class MySqlHandshake {
 
     boolean mayOmitColumns() {
         return (flags & OPTIONAL_COLUMNS) != 0;
+    }
+
+    ByteBuffer query(String sql) {
+        return MySqlPackets.of(0, (char) MySqlPackets.QUERY + (hasQueryAttributes() ? "\0\1" : "") + sql);
+    }
+
+    boolean isMariaDb() {
+        return isMariaDb;
     }
 
     String product() {

@@ -11,6 +11,9 @@ final class MySqlPackets {
 
     static final int HEAD_BYTES = 4;
     static final int FULL_BYTES = 0xFF_FFFF;
+    static final int QUERY = 0x03;
+    static final int PREPARE = 0x16;
+    static final int CLOSE = 0x19;
     static final int OK = 0x00;
     static final int END = 0xFE;
     static final int ERROR = 0xFF;
@@ -61,8 +64,18 @@ final class MySqlPackets {
         payload.position(payload.position() + Protocol.checkedSize(countBytes, 0));
     }
 
-    static ByteBuffer query(String sql) {
-        return of(0, "\3" + sql);
+    static ByteBuffer copy(ByteBuffer message) {
+        return ByteBuffer.allocate(message.limit()).put(0, message, 0, message.limit());
+    }
+
+    static ByteBuffer prepare(String sql) {
+        return of(0, (char) PREPARE + sql);
+    }
+
+    static ByteBuffer close(int id) {
+        ByteBuffer message = of(0, (char) CLOSE + "\0".repeat(Integer.BYTES));
+        payload(message).putInt(1, id);
+        return message;
     }
 
     static ByteBuffer error(int sequence, int code, String sqlState, String message) {
@@ -73,7 +86,7 @@ final class MySqlPackets {
                         + message);
     }
 
-    private static ByteBuffer of(int sequence, String payload) {
+    static ByteBuffer of(int sequence, String payload) {
         return ByteBuffer.allocate(HEAD_BYTES + payload.length())
                 .putInt(Integer.reverseBytes(payload.length()) | (sequence & 0xFF))
                 .put(payload.getBytes(StandardCharsets.ISO_8859_1))

@@ -1,11 +1,16 @@
 package io.embeddedcluster.sql.internal.wire;
 
+import static io.embeddedcluster.sql.internal.wire.MySqlPackets.CLOSE;
+import static io.embeddedcluster.sql.internal.wire.MySqlPackets.PREPARE;
+import static io.embeddedcluster.sql.internal.wire.MySqlPackets.QUERY;
+
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import io.embeddedcluster.sql.internal.text.SqlScanner;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.MySqlAnswers.Expected;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,38 +26,40 @@ import org.jspecify.annotations.Nullable;
 public final class MySqlProtocol implements Protocol {
 
     private static final int QUIT = 0x01;
-    private static final int QUERY = 0x03;
     private static final int FIELD_LIST = 0x04;
     private static final int STATISTICS = 0x09;
     private static final int DEBUG = 0x0D;
     private static final int CHANGE_USER = 0x11;
     private static final int BINLOG_DUMP = 0x12;
-    private static final int PREPARE = 0x16;
     private static final int EXECUTE = 0x17;
     private static final int LONG_DATA = 0x18;
-    private static final int CLOSE = 0x19;
     private static final int SET_OPTION = 0x1B;
     private static final int FETCH = 0x1C;
     private static final int BINLOG_DUMP_GTID = 0x1E;
     private static final int RESET_CONNECTION = 0x1F;
     private static final int BULK_EXECUTE = 0xFA;
 
-    private static final int READ_ONLY_SERVER = 1290;
-    private static final int READ_ONLY_TRANSACTION = 1792;
+    /** The link keeps and changes no longer text. */
+    private static final int MOST_KEPT_BYTES = 1 << 16;
 
     /** With this id, a client of MariaDB executes the statement that it has just prepared. */
     private static final int LAST_PREPARED = -1;
 
-    private static final SqlStatement UNKNOWN = SqlStatement.of(Verb.OTHER);
+    private static final Text UNKNOWN = new Text(List.of(SqlStatement.of(Verb.OTHER)), "");
+
+    /** @param kept the whole text if a {@link MySqlDemotion} needs it, and otherwise empty */
+    private record Text(List<SqlStatement> statements, String kept) {}
 
     private final Session session = new Session();
     private final MySqlHandshake handshake = new MySqlHandshake();
-    private final Map<Integer, SqlStatement> prepared = new LinkedHashMap<>();
-    private final MySqlAnswers answers = new MySqlAnswers(
-            session, handshake, id -> Protocol.remember(prepared, id, prepared.getOrDefault(LAST_PREPARED, UNKNOWN)));
+    private final Map<Integer, Text> prepared = new LinkedHashMap<>();
+    private final MySqlAnswers answers = new MySqlAnswers(session, handshake, this::notePrepared);
     private final boolean allowsTls;
     private boolean isGreeted;
-    private boolean isReadOnly;
+    private String keptText = "";
+
+    /** Null unless the last request is served as after a failover. */
+    private @Nullable MySqlDemotion demotion;
 
     /** @param allowsTls otherwise the link takes the offer of TLS out of the greeting */
     public MySqlProtocol(boolean allowsTls) {
@@ -75,32 +82,45 @@ public final class MySqlProtocol implements Protocol {
             handshake.readLogin(payload);
             return Request.of(ofClient.take(sizeBytes), Verb.LOGIN);
         }
-        List<SqlStatement> statements = statements(payload);
-        return new Request(ofClient.take(sizeBytes), statements);
+        Text text = read(payload);
+        keptText = text.kept();
+        demotion = null;
+        return new Request(ofClient.take(sizeBytes), text.statements());
     }
 
-    private List<SqlStatement> statements(ByteBuffer payload) {
-        SqlScanner scanner = new SqlScanner(true, answers.hasBackslashEscapes());
+    /** The link closes its own statements at once. */
+    private void notePrepared(int id) {
+        if (demotion == null) {
+            Protocol.remember(prepared, id, prepared.getOrDefault(LAST_PREPARED, UNKNOWN));
+        }
+    }
+
+    private Text scan(ByteBuffer text) {
+        List<SqlStatement> statements = new SqlScanner(true, answers.hasBackslashEscapes()).scan(text);
+        boolean isKept =
+                text.remaining() <= MOST_KEPT_BYTES && statements.stream().anyMatch(MySqlDemotion::needsText);
+        return new Text(
+                statements, isKept ? StandardCharsets.ISO_8859_1.decode(text).toString() : "");
+    }
+
+    private Text read(ByteBuffer payload) {
         switch (Byte.toUnsignedInt(payload.get())) {
             case QUERY -> {
-                return scanner.scan(handshake.hasQueryAttributes() ? behindAttributes(payload) : payload);
+                return scan(handshake.hasQueryAttributes() ? behindAttributes(payload) : payload);
             }
             case EXECUTE, BULK_EXECUTE -> {
-                return List.of(prepared.getOrDefault(payload.getInt(), UNKNOWN));
+                return prepared.getOrDefault(payload.getInt(), UNKNOWN);
             }
-            case PREPARE ->
-                prepared.put(
-                        LAST_PREPARED,
-                        scanner.scan(payload).stream().findFirst().orElse(UNKNOWN));
+            case PREPARE -> prepared.put(LAST_PREPARED, scan(payload));
             case CLOSE -> prepared.remove(payload.getInt());
             case CHANGE_USER, RESET_CONNECTION -> {
                 prepared.clear();
-                return List.of(SqlStatement.of(Verb.ROLLBACK));
+                return new Text(List.of(SqlStatement.of(Verb.ROLLBACK)), "");
             }
             case BINLOG_DUMP, BINLOG_DUMP_GTID -> throw new UnreadableException("replication");
             default -> {}
         }
-        return List.of();
+        return new Text(List.of(), "");
     }
 
     /** Attributes have a bitmap of nulls, a flag, their types with their names, and their values. */
@@ -149,6 +169,16 @@ public final class MySqlProtocol implements Protocol {
     }
 
     @Override
+    public void serve(Request request, Manner manner, Server server, Runnable then) {
+        if (manner.isDemoted() && !request.statements().stream().allMatch(SqlStatement::endsTransaction)) {
+            demotion = new MySqlDemotion(request, keptText, session, answers, handshake, server);
+            demotion.serve(then);
+        } else {
+            server.ask(request.bytes(), false, then);
+        }
+    }
+
+    @Override
     public void expectAnswer(ByteBuffer request) {
         session.beginAnswer();
         answers.expect(
@@ -173,19 +203,7 @@ public final class MySqlProtocol implements Protocol {
             return handshake.readGreeting(message, allowsTls);
         }
         answers.read(MySqlPackets.payload(message));
-        return isReadOnly && answers.errorCode() == READ_ONLY_TRANSACTION
-                ? read(MySqlPackets.error(
-                        MySqlPackets.sequence(message),
-                        READ_ONLY_SERVER,
-                        "HY000",
-                        "The " + handshake.product()
-                                + " server is running with the --read-only option so it cannot execute this statement"))
-                : message;
-    }
-
-    private ByteBuffer read(ByteBuffer message) {
-        answers.read(MySqlPackets.payload(message));
-        return message;
+        return demotion == null ? message : demotion.forClient(message);
     }
 
     @Override
@@ -220,7 +238,7 @@ public final class MySqlProtocol implements Protocol {
         if (error == SqlError.ENDED_SESSION) {
             return new Detour(List.of(), ByteBuffer.allocate(0), false);
         }
-        List<ByteBuffer> steps = List.of(query("BEGIN"), request.bytes(), query("ROLLBACK"));
+        List<ByteBuffer> steps = List.of(handshake.query("BEGIN"), request.bytes(), handshake.query("ROLLBACK"));
         return new Detour(
                 steps.subList(session.commitsAtOnce() ? 0 : 1, steps.size()),
                 MySqlPackets.error(
@@ -231,14 +249,11 @@ public final class MySqlProtocol implements Protocol {
                 false);
     }
 
-    /** A setting for the whole session would show, and the driver of MySQL would refuse the write itself. */
+    /** The server does not enforce what a function declares, so each stored function counts. */
     @Override
-    public ByteBuffer makeReadOnly() {
-        isReadOnly = true;
-        return query("SET TRANSACTION READ ONLY");
-    }
-
-    private ByteBuffer query(String sql) {
-        return MySqlPackets.query(handshake.hasQueryAttributes() ? "\0\1" + sql : sql);
+    public Optional<ByteBuffer> questionOfFunction(String name) {
+        return Optional.of(handshake.query(
+                "SELECT 1 FROM information_schema.routines WHERE routine_type = 'FUNCTION' AND routine_name = '" + name
+                        + "'"));
     }
 }

@@ -5,14 +5,16 @@ import static io.embeddedcluster.sql.internal.wire.PostgresMessages.text;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
+import java.util.Optional;
 
 /** Follows the messages of PostgreSQL until a request has its whole answer. */
 final class PostgresAnswers {
 
     private final Session session;
 
-    /** The types of the client's messages that have no answer yet. */
+    /** The types of the messages that have no answer yet. The messages that the link has added have small letters. */
     private final Deque<Character> open = new ArrayDeque<>();
 
     /** After an error, the server ignores all messages until the next Sync. */
@@ -23,6 +25,8 @@ final class PostgresAnswers {
     private boolean wantsRows;
     private boolean wantsSync;
     private long taggedCount;
+    private BitSet ownResults = new BitSet();
+    private int resultIndex;
 
     PostgresAnswers(Session session) {
         this.session = session;
@@ -32,15 +36,20 @@ final class PostgresAnswers {
         open.add('Q');
     }
 
-    void expect(ByteBuffer request) {
+    /** The sets are as in {@link PostgresAdditions}. */
+    void expect(ByteBuffer request, BitSet ownMessages, BitSet ownResults) {
+        this.ownResults = ownResults;
+        resultIndex = 0;
         taggedCount = 0;
+        int number = 0;
         for (int index = 0; index < request.limit(); index += PostgresMessages.sizeAt(request, index)) {
             char type = (char) request.get(index);
             if (type == 'S' || (!isSkipping && "PBDECQF".indexOf(type) >= 0)) {
-                open.add(type);
+                open.add(ownMessages.get(number) ? Character.toLowerCase(type) : type);
                 isUnsynced = true;
                 session.isInTransaction |= type == 'B';
             }
+            number++;
         }
     }
 
@@ -64,6 +73,24 @@ final class PostgresAnswers {
     void notePart(char type) {
         wantsSync &= wantsRows || type != 'S';
         wantsRows &= type != 'c' && type != 'f';
+    }
+
+    /** Reads a message if it answers an addition of the link, and returns whether it does. The client must get all errors. */
+    boolean readOwn(ByteBuffer message) {
+        char type = (char) message.get(0);
+        boolean isOwn =
+                isAt('Q') ? ownResults.get(resultIndex) : !open.isEmpty() && Character.isLowerCase(open.getFirst());
+        if (!isOwn || "123TDC".indexOf(type) < 0) {
+            return false;
+        }
+        if (type == 'D') {
+            session.hasWritten = Optional.of(message.getInt(HEAD_BYTES + Short.BYTES) >= 0);
+        } else if (!isAt('Q')) {
+            open.remove();
+        } else if (type == 'C') {
+            resultIndex++;
+        }
+        return true;
     }
 
     void read(ByteBuffer message) {
@@ -101,6 +128,7 @@ final class PostgresAnswers {
             session.rowCount = taggedCount;
         }
         isInBlock |= tag.equals("BEGIN") || tag.equals("START TRANSACTION");
+        resultIndex += isAt('Q') ? 1 : 0;
         complete('E');
     }
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.sql.internal.wire;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class PostgresMessages {
 
     static final int HEAD_BYTES = 5;
+
+    /** The name of the link's statement and portal. */
+    static final String OWN_NAME = "embedded_cluster";
 
     private PostgresMessages() {}
 
@@ -60,14 +64,22 @@ final class PostgresMessages {
 
     /** A simple query would destroy the unnamed statement of the client. */
     static ByteBuffer query(String sql) {
-        String name = "embedded_cluster";
-        return join(
-                of('P', name + "\0" + sql + "\0".repeat(1 + Short.BYTES)),
-                of('B', name + "\0" + name + "\0".repeat(1 + 3 * Short.BYTES)),
-                execute(name),
-                of('C', "P" + name + "\0"),
-                of('C', "S" + name + "\0"),
-                of('S', ""));
+        return join(join(statement(sql).toArray(ByteBuffer[]::new)), of('S', ""));
+    }
+
+    /** The server skips all messages after an error, so the statement is closed before it runs. Its portal lives on. */
+    static List<ByteBuffer> statement(String sql) {
+        return List.of(
+                of('P', OWN_NAME + "\0" + sql + "\0".repeat(1 + Short.BYTES)),
+                of('B', OWN_NAME + "\0" + OWN_NAME + "\0".repeat(1 + 3 * Short.BYTES)),
+                closeOwn('S'),
+                execute(OWN_NAME),
+                closeOwn('P'));
+    }
+
+    /** @param kind {@code S} for the statement, or {@code P} for the portal */
+    static ByteBuffer closeOwn(char kind) {
+        return of('C', kind + OWN_NAME + "\0");
     }
 
     static ByteBuffer join(ByteBuffer... parts) {

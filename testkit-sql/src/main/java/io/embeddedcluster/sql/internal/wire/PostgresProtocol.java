@@ -5,9 +5,11 @@ import static io.embeddedcluster.sql.internal.wire.PostgresMessages.text;
 
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.text.SqlStatement.Trait;
 import io.embeddedcluster.sql.internal.text.Verb;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,6 +31,12 @@ public final class PostgresProtocol implements Protocol {
     private static final String NO_CURSOR = "embedded_cluster_fault";
     private static final String INVALID_CURSOR = "34000";
     private static final String SERIALIZABLE = "serializable";
+    private static final String STANDBY = "in_hot_standby";
+
+    /** Each object of a user has at least this id. */
+    private static final int FIRST_OID_OF_USER = 16_384;
+
+    private static final Pattern VERSION_FROM_10 = Pattern.compile("\\d\\d.*");
     private static final Pattern REPLICATION = Pattern.compile("\0replication\0(database|true|on|yes|1)\0");
 
     private final Session session = new Session();
@@ -41,7 +49,12 @@ public final class PostgresProtocol implements Protocol {
     /** Empty if the link must ask the server. */
     private String isolation = "";
 
+    private @Nullable PostgresAdditions additions;
     private boolean isAsking;
+    private boolean tellsOfWrites;
+    private boolean isCockroach;
+    private boolean hasReportedPrimary;
+    private boolean isDemoted;
     private boolean endsWithTransaction;
 
     /** @param allowsTls otherwise the link declines the client's wish for TLS */
@@ -68,7 +81,7 @@ public final class PostgresProtocol implements Protocol {
     }
 
     private static boolean maySetIsolation(Request request) {
-        return request.statements().stream().anyMatch(SqlStatement::maySetIsolation);
+        return request.statements().stream().anyMatch(each -> each.has(Trait.MAY_SET_ISOLATION));
     }
 
     private @Nullable Request first(WaitingBytes ofClient) {
@@ -115,13 +128,31 @@ public final class PostgresProtocol implements Protocol {
     }
 
     @Override
+    public void serve(Request request, Manner manner, Server server, Runnable then) {
+        if (hasReportedPrimary && isDemoted != manner.isDemoted()) {
+            toClient.accept(PostgresMessages.of('S', STANDBY + (manner.isDemoted() ? "\0on\0" : "\0off\0")));
+        }
+        isDemoted = manner.isDemoted();
+        boolean asksForWrites = manner.asksForWrites()
+                && tellsOfWrites
+                && !isCockroach
+                && PostgresAdditions.canAskForWrites(request, session);
+        additions =
+                isDemoted || asksForWrites ? new PostgresAdditions(request, requests, isDemoted, asksForWrites) : null;
+        server.ask(additions == null ? request.bytes() : additions.bytes(), false, then);
+    }
+
+    @Override
     public void expectAnswer(ByteBuffer request) {
         session.beginAnswer();
-        if (session.isLoggedIn) {
-            answers.expect(request);
-        } else {
+        if (!session.isLoggedIn) {
             answers.expectLogin();
+        } else if (additions == null) {
+            answers.expect(request, new BitSet(0), new BitSet(0));
+        } else {
+            answers.expect(request, additions.ownMessages, additions.ownResults);
         }
+        additions = null;
     }
 
     @Override
@@ -129,6 +160,9 @@ public final class PostgresProtocol implements Protocol {
         ByteBuffer message = PostgresMessages.take(ofServer);
         if (message == null) {
             return null;
+        }
+        if (answers.readOwn(message)) {
+            return ByteBuffer.allocate(0);
         }
         answers.read(message);
         if (message.get(0) == 'E' && injectedError != null && session.sqlState.equals(INVALID_CURSOR)) {
@@ -146,8 +180,15 @@ public final class PostgresProtocol implements Protocol {
     }
 
     private void readParameter(ByteBuffer body) {
-        if (text(body).equals("standard_conforming_strings")) {
-            requests.useBackslashEscapes(text(body).equals("off"));
+        String name = text(body);
+        String value = text(body);
+        switch (name) {
+            case "standard_conforming_strings" -> requests.useBackslashEscapes(value.equals("off"));
+            case "server_version" ->
+                tellsOfWrites = VERSION_FROM_10.matcher(value).matches();
+            case "crdb_version" -> isCockroach = true;
+            case STANDBY -> hasReportedPrimary = value.equals("off");
+            default -> {}
         }
     }
 
@@ -236,8 +277,12 @@ public final class PostgresProtocol implements Protocol {
         return PostgresMessages.join(before, PostgresMessages.of('Q', earlier + "CLOSE " + NO_CURSOR + "\0"));
     }
 
+    /** Only a volatile function may write. */
     @Override
-    public ByteBuffer makeReadOnly() {
-        return PostgresMessages.query("SET default_transaction_read_only = on");
+    public Optional<ByteBuffer> questionOfFunction(String name) {
+        return answers.isSynced()
+                ? Optional.of(PostgresMessages.query("SELECT 1 FROM pg_catalog.pg_proc WHERE oid >= "
+                        + FIRST_OID_OF_USER + " AND provolatile = 'v' AND lower(proname) = '" + name + "'"))
+                : Optional.empty();
     }
 }

@@ -7,8 +7,10 @@ import static io.embeddedcluster.sql.internal.wire.PostgresMessages.text;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import io.embeddedcluster.sql.internal.text.SqlScanner;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.text.SqlStatement.Trait;
 import io.embeddedcluster.sql.internal.text.Verb;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,8 +29,17 @@ final class PostgresRequests {
 
     private static final SqlStatement UNKNOWN = SqlStatement.of(Verb.OTHER);
 
+    private static final Prepared UNPREPARED = new Prepared(UNKNOWN, "");
+
+    /** @param definition the text and the types of the parameters, if the statement may ask for the role of the server; otherwise empty */
+    record Prepared(SqlStatement statement, String definition) {}
+
     private final Session session;
-    private final Map<String, SqlStatement> prepared = new LinkedHashMap<>();
+    private final Map<String, Prepared> prepared = new LinkedHashMap<>();
+
+    /** The statements of the last request, by the indexes of their Bind messages. */
+    private final Map<Integer, Prepared> bound = new LinkedHashMap<>();
+
     private final Map<String, SqlStatement> portals = new LinkedHashMap<>();
     private final List<SqlStatement> statements = new ArrayList<>();
     private SqlScanner scanner = new SqlScanner(false, false);
@@ -42,9 +53,20 @@ final class PostgresRequests {
         scanner = new SqlScanner(false, hasEscapes);
     }
 
+    SqlScanner scanner() {
+        return scanner;
+    }
+
+    Prepared boundAt(int index) {
+        return bound.getOrDefault(index, UNPREPARED);
+    }
+
     /** @param isCommitDue whether statements outside of a transaction block wait for the Sync that commits them */
     @Nullable
     Request next(WaitingBytes ofClient, boolean isCommitDue) {
+        if (readBytes == 0) {
+            bound.clear();
+        }
         ByteBuffer waiting = ofClient.waiting();
         for (int size = PostgresMessages.sizeAt(waiting, readBytes);
                 size > 0;
@@ -76,17 +98,27 @@ final class PostgresRequests {
     private void read(char type, ByteBuffer body) {
         switch (type) {
             case 'Q' -> statements.addAll(scanner.scan(field(body)));
-            case 'P' ->
-                Protocol.remember(
-                        prepared,
-                        text(body),
-                        scanner.scan(field(body)).stream().findFirst().orElse(UNKNOWN));
-            case 'B' -> Protocol.remember(portals, text(body), prepared.getOrDefault(text(body), UNKNOWN));
+            case 'P' -> Protocol.remember(prepared, text(body), parse(body));
+            case 'B' -> {
+                String portal = text(body);
+                bound.put(readBytes, prepared.getOrDefault(text(body), UNPREPARED));
+                Protocol.remember(portals, portal, boundAt(readBytes).statement());
+            }
             case 'E' ->
                 statements.add(Objects.requireNonNullElse(portals.remove(text(body)), UNKNOWN)
                         .at(readBytes));
             case 'C' -> (body.get() == 'S' ? prepared : portals).remove(text(body));
             default -> {}
         }
+    }
+
+    private Prepared parse(ByteBuffer body) {
+        SqlStatement statement =
+                scanner.scan(field(body.duplicate())).stream().findFirst().orElse(UNKNOWN);
+        return new Prepared(
+                statement,
+                statement.has(Trait.ASKS_FOR_ROLE)
+                        ? StandardCharsets.ISO_8859_1.decode(body).toString()
+                        : "");
     }
 }

@@ -30,6 +30,23 @@ public interface Protocol {
      */
     record Detour(List<ByteBuffer> hidden, ByteBuffer last, boolean isLastForServer) {}
 
+    /** The side of a connection that leads to the server. */
+    interface Server {
+        /** Sends a request, and runs a task when it has its answer. The client does not get a hidden answer. */
+        void ask(ByteBuffer request, boolean isHidden, Runnable then);
+
+        /** Sends a message to the client, as if the server had sent it. */
+        void answer(ByteBuffer message);
+    }
+
+    /**
+     * How the server must serve a request.
+     *
+     * @param isDemoted as a server that takes no writes
+     * @param asksForWrites whether the link needs {@link Session#hasWritten}
+     */
+    record Manner(boolean isDemoted, boolean asksForWrites) {}
+
     /** {@return the state of the connection} */
     Session session();
 
@@ -47,7 +64,12 @@ public interface Protocol {
     /** Prepares for the answer to a request that the server is about to get. */
     void expectAnswer(ByteBuffer request);
 
-    /** {@return the next message for the client} */
+    /** Lets the server serve the last request. Nothing that the link adds may outlast the transaction, because the next client of a proxy would inherit it. */
+    default void serve(Request request, Manner manner, Server server, Runnable then) {
+        server.ask(request.bytes(), false, then);
+    }
+
+    /** {@return the next message for the client; it has no bytes if it answers an addition of the link} */
     @Nullable
     ByteBuffer nextMessage(WaitingBytes ofServer);
 
@@ -71,8 +93,14 @@ public interface Protocol {
     /** {@return how to cause an error that {@link #canFail} allows} */
     Detour fail(Request request, SqlStatement statement, SqlError error);
 
-    /** {@return a hidden request after which the server refuses writes} No transaction may be open. */
-    ByteBuffer makeReadOnly();
+    /**
+     * Returns a hidden request that has a row if a function of the user can write. No transaction may be open.
+     *
+     * @param name a {@link SqlStatement#plainRoutine}
+     */
+    default Optional<ByteBuffer> questionOfFunction(String name) {
+        return Optional.empty();
+    }
 
     /** {@return the size of a message, if it is within the limits} */
     static int checkedSize(long sizeBytes, int leastBytes) {
@@ -84,7 +112,7 @@ public interface Protocol {
     }
 
     /** Remembers a prepared statement, if the connection has not too many. */
-    static <K> void remember(Map<K, SqlStatement> prepared, K key, SqlStatement statement) {
+    static <K, V> void remember(Map<K, V> prepared, K key, V statement) {
         if (prepared.put(key, statement) == null && prepared.size() > MOST_PREPARED) {
             throw new IllegalArgumentException("a connection has more than " + MOST_PREPARED + " prepared statements");
         }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.sql.internal.wire;
 
+import java.util.Optional;
+
 /** The state of one connection, as the answers of the server show it. */
 public final class Session {
     /** The {@link #rowCount} of a request with at least one row, if the number is not known. */
@@ -11,12 +13,31 @@ public final class Session {
     boolean isAborted;
     long rowCount;
     String sqlState = "";
+    Optional<Boolean> hasWritten = Optional.empty();
 
     Session() {}
 
     void beginAnswer() {
         rowCount = 0;
         sqlState = "";
+        hasWritten = Optional.empty();
+    }
+
+    /** {@return a task that brings the facts of the last answer back after a hidden request} */
+    Runnable saveAnswer() {
+        long savedCount = rowCount;
+        String savedState = sqlState;
+        Optional<Boolean> savedWritten = hasWritten;
+        return () -> {
+            rowCount = savedCount;
+            sqlState = savedState;
+            hasWritten = savedWritten;
+        };
+    }
+
+    /** {@return whether the transaction of the last request has written; empty if the server has not said it} */
+    public Optional<Boolean> hasWritten() {
+        return hasWritten;
     }
 
     /** {@return whether the server takes statements} */

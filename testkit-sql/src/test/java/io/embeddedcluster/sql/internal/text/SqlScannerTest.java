@@ -22,6 +22,8 @@ class SqlScannerTest {
             false | select $x$; delete from a $x$, E'\\'; delete from b'        | OTHER
             false | select * from place($1)                                     | SELECT place()
             false | select now(); select 1; select * from pg_catalog.pg_type    | OTHER, OTHER, OTHER
+            false | select shop.drain(); do $$begin delete from a; end$$        | SELECT drain(), DO block
+            true  | {? = call place(?)}; do 1; do drain(); select drain() from dual | CALL place(), OTHER, DO drain(), SELECT drain()
             false | rollback to savepoint a; abort                              | OTHER, ROLLBACK
             true  | insert ignore `orders` values ('a\\'; delete from b')       | INSERT into orders
             true  | select "from secret" from dual # from orders                | OTHER
@@ -52,7 +54,7 @@ class SqlScannerTest {
     @Test
     void noOrderOfWordsFailsOrShowsAValue() {
         String[] words =
-                "select from insert into delete update with call copy load table set statement for ( ) . ; a 'secret' 4711 $1"
+                "do { ? select from insert into delete update with call copy load table set statement for ( ) . ; a 'secret' 4711 $1"
                         .split(" ", -1);
         Random random = new Random(1);
         for (int count = 0; count < 20_000; count++) {

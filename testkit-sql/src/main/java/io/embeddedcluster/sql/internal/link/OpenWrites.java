@@ -1,0 +1,72 @@
+package io.embeddedcluster.sql.internal.link;
+
+import io.embeddedcluster.sql.internal.text.SqlStatement;
+import io.embeddedcluster.sql.internal.text.SqlStatement.Trait;
+import io.embeddedcluster.sql.internal.text.Verb;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The writes that wait for one COMMIT. A hidden write comes only in some transactions, so it stands in the name of the COMMIT only if nothing else does. */
+final class OpenWrites {
+
+    private static final int MOST_WRITES = 100;
+
+    private final Map<String, SqlStatement> plain = new LinkedHashMap<>();
+    private final Map<String, SqlStatement> hidden = new LinkedHashMap<>();
+
+    OpenWrites copy() {
+        OpenWrites copy = new OpenWrites();
+        copy.plain.putAll(plain);
+        copy.hidden.putAll(hidden);
+        return copy;
+    }
+
+    /**
+     * Adds a statement if it counts as a write.
+     *
+     * @param hasActed whether it has reported rows, or reports none in any case
+     * @param hasWritten whether its transaction has written, or may have
+     */
+    void add(SqlStatement statement, boolean hasActed, boolean hasWritten) {
+        boolean isPlain = statement.verb() != Verb.DO
+                && !statement.has(Trait.HAS_NO_ARGUMENTS)
+                && (statement.verb().writes() || statement.isCall());
+        if (plain.size() + hidden.size() == MOST_WRITES) {
+            return;
+        }
+        if (isPlain && hasActed) {
+            plain.putIfAbsent(statement.words(), statement);
+        } else if (statement.mayHideWrites() && hasWritten) {
+            hidden.putIfAbsent(statement.words(), statement);
+        }
+        statement.furtherWrites().forEach(each -> add(each, false, hasActed || hasWritten));
+    }
+
+    boolean isEmpty() {
+        return plain.isEmpty() && hidden.isEmpty();
+    }
+
+    List<SqlStatement> all() {
+        return Stream.concat(plain.values().stream(), hidden.values().stream()).toList();
+    }
+
+    /** A function such as {@code nextval} runs only in some transactions too. */
+    String words() {
+        Collection<SqlStatement> named = (plain.isEmpty() ? hidden : plain).values();
+        boolean hasWrites = named.stream().anyMatch(each -> each.verb().writes());
+        Map<Verb, String> byVerb = new LinkedHashMap<>();
+        named.stream()
+                .filter(each -> each.verb().writes() || !hasWrites)
+                .forEach(each ->
+                        byVerb.merge(each.verb(), each.words(), (earlier, own) -> earlier + ", " + each.target()));
+        return String.join(" and ", byVerb.values());
+    }
+
+    void clear() {
+        plain.clear();
+        hidden.clear();
+    }
+}
