@@ -80,7 +80,9 @@ class ExploredDatabaseTest {
         Build build = Build.of(DeclaredTestCase.class, Map.of());
 
         assertThat(build.failures).isEmpty();
-        assertThat(build.summary()).contains("passed: lose-answer").doesNotContain("The cases run", "does not restore");
+        assertThat(build.summary())
+                .contains("passed: lose-answer", "so later runs had other data: role test.")
+                .doesNotContain("The cases run", "does not restore");
     }
 
     @Testcontainers
@@ -96,6 +98,10 @@ class ExploredDatabaseTest {
             assertThat(db.rows("select item from shipments").values()).containsExactly("sample");
             JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(db.jdbcUrl(), "test", "test"));
             await().ignoreExceptions().until(() -> sql.update("update shipments set item = 'coat'") == 1);
+            // A copy of the database undoes the first change, and the summary names the second change.
+            await().ignoreExceptions()
+                    .untilAsserted(() -> sql.execute(
+                            "alter table if exists shipments rename to sent; alter role test connection limit 90"));
         }
     }
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.setup.Snapshots;
@@ -75,7 +76,68 @@ class SnapshotsTest {
                 List.of(
                         "create table orders (id int auto_increment primary key, item text character set latin1, data json, bytes blob, weight float, twice double as (weight * 2), flag bit default 1, placed timestamp(6) default now(6))",
                         "create trigger audit after insert on orders for each row insert into audit values (1)"),
-                List.of("create procedure later() select 1"));
+                List.of(
+                        "create procedure later() select 1",
+                        "create user later",
+                        "create event later on schedule every 1 day do select 1",
+                        "alter table orders add mood text, add index by_weight (weight)",
+                        "drop table items"));
+    }
+
+    @Test
+    void mariaDbGetsItsSequencesAndDroppedObjectsBack() {
+        String url = Server.MARIADB.newDatabase();
+        try (Client client = new Client(url);
+                Snapshots snapshots = new Snapshots(new Login(new DatabaseUrl(url), Server.USER, Server.PASSWORD))) {
+            client.run("create sequence numbers");
+            client.run("create table orders (id int default nextval(numbers))");
+            client.run("insert into orders values ()");
+            client.run("create function twice(id int) returns int return 2 * id");
+            client.run("create view z_orders as select twice(id) id from orders");
+            client.run("create view a_orders as select id from z_orders");
+            for (int run = 0; run < 2; run++) {
+                Runnable restore = snapshots.save();
+                client.run("insert into orders values ()");
+                assertThat(client.run("select id from a_orders order by 1")).containsExactly("2", "4");
+                client.run("create sequence later; drop view a_orders, z_orders; drop function twice");
+                new Client(url).run("xa start 'run'; insert into orders values (); xa end 'run'; xa prepare 'run'");
+
+                restore.run();
+                assertThat(RunData.takeUnrestored()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void mariaDbNamesWhatStays() {
+        String url = Server.MARIADB.newDatabase();
+        try (Client client = new Client(url);
+                Snapshots snapshots = new Snapshots(new Login(new DatabaseUrl(url), Server.USER, Server.PASSWORD))) {
+            client.run("create table prices (amount int) with system versioning; create user clerk");
+            Runnable restore = snapshots.save();
+            client.run(
+                    "insert into prices values (1); grant select on prices to clerk; set global net_retry_count = 11");
+
+            restore.run();
+            assertThat(client.run("select * from prices")).isEmpty();
+            assertThat(String.join("; ", RunData.takeUnrestored()))
+                    .matches("setting net_retry_count; the content of `shop\\d+`.`prices`; user 'clerk'@'%'");
+        }
+    }
+
+    @Test
+    void mariaDbKeepsALargeRowInTheServer() {
+        String url = Server.MARIADB.newDatabase();
+        try (Client client = new Client(url);
+                Snapshots snapshots = new Snapshots(new Login(new DatabaseUrl(url), Server.USER, Server.PASSWORD))) {
+            client.run("create table files (content longblob); insert into files values (repeat('x', 40000000))");
+            Runnable restore = snapshots.save();
+            client.run("delete from files");
+
+            restore.run();
+            assertThat(client.run("select length(content) from files")).containsExactly("40000000");
+            client.run("drop table files");
+        }
     }
 
     private static void restore(Server server, String options, List<String> schema, List<String> ofRun) {
@@ -111,6 +173,7 @@ class SnapshotsTest {
 
                 restore.run();
                 assertThat(rows(client)).isEqualTo(before).contains(TEXT);
+                assertThat(RunData.takeUnrestored()).isEmpty();
                 assertThatThrownBy(() -> leftOver.run("commit")).isInstanceOf(Client.Failure.class);
             }
         } catch (SQLException e) {

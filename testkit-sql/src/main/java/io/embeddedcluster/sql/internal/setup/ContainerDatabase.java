@@ -86,13 +86,16 @@ public final class ContainerDatabase implements AutoCloseable {
         return node().address();
     }
 
+    /** The connection for {@code Rows} would hinder a copy of the database. It opens again by itself. */
     private Runnable save() {
+        engine.reader().close();
         Runnable restore = database().isFresh() ? snapshots.save() : () -> {};
         return () -> {
             if (engine.takeFailover()) {
                 link.faults().outage().close();
             }
             engine.history().clear();
+            engine.reader().close();
             restore.run();
         };
     }

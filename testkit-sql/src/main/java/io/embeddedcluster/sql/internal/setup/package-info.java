@@ -1,4 +1,4 @@
-/** Finds or creates the database behind a link, and restores the database of a container. */
+/** Finds or creates the database behind a link, and restores the database of a container with {@code Snapshots}. */
 @NullMarked
 package io.embeddedcluster.sql.internal.setup;
 
