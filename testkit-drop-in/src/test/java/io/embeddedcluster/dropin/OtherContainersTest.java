@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -66,14 +67,15 @@ class OtherContainersTest {
                 .withExposedPorts(6379)
                 .withCopyToContainer(
                         Transferable.of(String.join(
-                                "\r\n",
-                                "# for tests",
-                                "bind 0.0.0.0",
-                                "maxmemory 1mb",
-                                "requirepass old",
-                                "rename-command FLUSHALL \"\"",
-                                "rename-command KEYS list-keys",
-                                "")),
+                                        "\r\n",
+                                        "# for Jörg, saved in Latin-1",
+                                        "bind 0.0.0.0",
+                                        "maxmemory 1mb",
+                                        "requirepass old",
+                                        "rename-command FLUSHALL \"\"",
+                                        "rename-command KEYS list-keys",
+                                        "")
+                                .getBytes(ISO_8859_1)),
                         "/etc/valkey.conf")
                 .withCommand("valkey-server /etc/valkey.conf --requirepass secret --rename-command DBSIZE size")) {
             valkey.start();
@@ -181,8 +183,11 @@ class OtherContainersTest {
         try (RabbitMQContainer rabbit = new RabbitMQContainer("rabbitmq:3.13-management")
                 .withAdminPassword("secret")
                 .withCopyToContainer(
-                        Transferable.of("channel_max = 7\nload_definitions = /etc/shop.json\n"),
+                        Transferable.of(
+                                "channel_max = 5\ndisk_free_limit.absolute = 2GB\nload_definitions = '/etc/shop.json'\n"),
                         "/etc/rabbitmq/rabbitmq.conf")
+                .withCopyToContainer(
+                        Transferable.of("channel_max = 6\nchannel_max = 7 # enough"), "/etc/rabbitmq/conf.d/20.conf")
                 .withCopyToContainer(
                         Transferable.of("{\"queues\": [{\"name\": \"mails\", \"vhost\": \"/\", \"durable\": true}]}"),
                         "/etc/shop.json")

@@ -162,6 +162,26 @@ class PostgresContainerTest {
         }
     }
 
+    @Test
+    void scriptInWindows1252IsRefusedUnlessOnlyItsCommentsShowIt() {
+        String script = "-- Jörg's table\ncreate table names (name text); -- größe\ninsert into names values ('--%s');";
+        try (PostgreSQLContainer<?> refused = withScript(script.formatted("Jörg"));
+                PostgreSQLContainer<?> accepted = withScript(script.formatted("Ann"))) {
+            assertThatThrownBy(refused::start)
+                    .hasStackTraceContaining("1.sql, line 3: the byte 0xf6 is not valid in UTF-8");
+            accepted.start();
+            assertThat(connect(accepted.getJdbcUrl(), "test").queryForList("select name from names", String.class))
+                    .containsExactly("--Ann");
+        }
+    }
+
+    private static PostgreSQLContainer<?> withScript(String script) {
+        return new PostgreSQLContainer<>("postgres:16")
+                .withCopyToContainer(
+                        Transferable.of(script.getBytes(StandardCharsets.ISO_8859_1)),
+                        "/docker-entrypoint-initdb.d/1.sql");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "postgres, 1.sh, the files [/docker-entrypoint-initdb.d/1.sh]",

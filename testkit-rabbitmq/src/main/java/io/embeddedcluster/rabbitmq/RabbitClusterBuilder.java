@@ -263,7 +263,7 @@ public final class RabbitClusterBuilder {
             throw new IllegalArgumentException("configFile: the testkit has no " + String.join(", ", skipped)
                     + " (expected: a file without them, or skipUnsupported)");
         }
-        if (configFile.loadsDefinitions() && definitions.isEmpty()) {
+        if (configFile.pathOfDefinitions().isPresent() && definitions.isEmpty()) {
             throw new IllegalArgumentException(
                     "configFile: the file loads definitions from a path of its server (expected: your copy in definitions)");
         }

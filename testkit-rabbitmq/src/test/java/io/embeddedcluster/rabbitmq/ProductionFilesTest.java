@@ -3,19 +3,24 @@ package io.embeddedcluster.rabbitmq;
 import static io.embeddedcluster.rabbitmq.Clients.confirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.rabbitmq.client.Connection;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.internal.engine.ConfigFile;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
@@ -61,6 +66,13 @@ class ProductionFilesTest {
             load_definitions = /etc/a.json | the file loads definitions
             vm_memory_high_watermark.absolute = 1XB | 1XB
             max_message_size = 1MB | 1MB
+            disk_free_limit.absolute = 1TB | diskAlarm()
+            disk_free_limit.absolute = much | a size below 100GB
+            vm_memory_high_watermark.relative = 0 | memoryAlarm()
+            log.console.level = loud | a level such as info
+            log.exchange = true | publish no log
+            default_pass = 'secret'word | line 1 of
+            default..pass = secret | line 1 of
             """)
     void lineThatCannotActIsRefused(String line, String sentence, @TempDir Path folder) throws IOException {
         String file = Files.writeString(folder.resolve("rabbitmq.conf"), line + "\r\n")
@@ -71,6 +83,44 @@ class ProductionFilesTest {
                         () -> RabbitCluster.builder().configFile(file).start().close())
                 .withMessageContaining(sentence)
                 .withMessageNotContaining("secret");
+    }
+
+    /** The parser of RabbitMQ 4.2.5 has given these values. */
+    static Stream<Arguments> linesWithValues() {
+        return Stream.of(
+                arguments("a = 77 # enough", "77"),
+                arguments("\uFEFF\ta\t=\t77#x\r\n\r\n  # b = 1", "77"),
+                arguments("a = 1\na = x y=z", "x y=z"),
+                arguments("a = ' x#y ' # z", " x#y "),
+                arguments("a = \"x#y\"", "\"x"),
+                arguments("a = x'y", "x'y"),
+                arguments("a = ''", ""),
+                arguments("a = 'x\ny'", "x\ny"),
+                arguments("a = '''\nx\n'''\n", "x"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("linesWithValues")
+    void commentsAndQuotesAreReadAsInRabbitMq(String text, String value) {
+        assertThat(ConfigFile.parse("rabbitmq.conf", text).settings()).isEqualTo(Map.of("a", value));
+    }
+
+    @Test
+    void settingsThatNoClientNoticesAreAccepted(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("rabbitmq.conf"), """
+                disk_free_limit.absolute = 2GB
+                vm_memory_high_watermark.relative = 0.6
+                log.console.level = info
+                loopback_users.guest = false
+                """);
+
+        try (RabbitCluster rabbit = RabbitCluster.builder()
+                .nodes(1)
+                .configFile(file.toString())
+                .config("disk_free_limit.relative", "1.5")
+                .start()) {
+            assertThat(rabbit.warnings()).isEmpty();
+        }
     }
 
     @ParameterizedTest

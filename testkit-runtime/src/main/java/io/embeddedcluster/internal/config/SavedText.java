@@ -5,9 +5,15 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Decodes text as editors and shells save it. Editors on Windows write a byte order mark, and PowerShell can write UTF-16. */
 public final class SavedText {
@@ -18,6 +24,39 @@ public final class SavedText {
     private static final byte[] UTF_8_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     private SavedText() {}
+
+    /**
+     * Returns a text that a server would read as UTF-8, with its byte order mark.
+     *
+     * @param withoutComments removes what the server does not decode, but no line feed. It gets one character for each byte, and only if a byte is invalid
+     * @throws IllegalArgumentException if a byte is not valid; the message names the file and the line
+     */
+    public static String utf8(String file, byte[] content, UnaryOperator<String> withoutComments) {
+        byte[] used = validCount(content) == content.length
+                ? content
+                : withoutComments
+                        .apply(new String(content, StandardCharsets.ISO_8859_1))
+                        .getBytes(StandardCharsets.ISO_8859_1);
+        int count = validCount(used);
+        if (count < used.length) {
+            long line = IntStream.range(0, count)
+                            .filter(index -> used[index] == '\n')
+                            .count()
+                    + 1;
+            throw new IllegalArgumentException(
+                    file + ", line " + line + ": the byte 0x" + HexFormat.of().toHexDigits(used[count])
+                            + " is not valid in UTF-8 (expected: a file that is saved as UTF-8)");
+        }
+        return new String(used, StandardCharsets.UTF_8);
+    }
+
+    /** {@return the number of bytes before the first invalid byte} */
+    private static int validCount(byte[] content) {
+        ByteBuffer bytes = ByteBuffer.wrap(content);
+        CoderResult unusedEnd =
+                StandardCharsets.UTF_8.newDecoder().decode(bytes, CharBuffer.allocate(content.length), true);
+        return bytes.position();
+    }
 
     /**
      * Returns the text without its byte order mark. Waits for the first byte, but for further bytes only within a byte order mark.

@@ -96,7 +96,7 @@ final class KafkaServers implements Servers {
         if (recipe.image().is(REDPANDA)) {
             recipe.requireCommand(
                     "/entrypoint-tc.sh redpanda start( --(mode|smp|memory)=\\S+)*|sh -c while .*; " + REDPANDA_SCRIPT);
-            List<String> unusedEntrypoint = recipe.takeFiles("/entrypoint-tc.sh");
+            boolean unusedHasEntrypoint = recipe.dropFiles("/entrypoint-tc.sh");
             configs.put("group.initial.rebalance.delay.ms", "0");
             return configs;
         }

@@ -48,7 +48,9 @@ record PostgresServers(PostgresServer server, Optional<ContainerDatabase> link, 
                 .toList();
         Map<String, String> settings = settings(recipe.command());
         int port = Integer.parseInt(settings.getOrDefault("port", "5432"));
-        List<String> scripts = recipe.takeFiles(DatabaseImage.SCRIPTS + "/+[^/]+\\.sql");
+        List<String> scripts = recipe.paths(DatabaseImage.SCRIPTS + "/+[^/]+\\.sql").stream()
+                .map(path -> recipe.takeFile(path, Scripts::withoutComments))
+                .toList();
         recipe.requireAllTaken();
 
         PostgresServer server = PostgresServer.start(

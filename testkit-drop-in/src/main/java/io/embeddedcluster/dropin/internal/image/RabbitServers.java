@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.junit.cluster.NodeRecovery;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitClusterBuilder;
+import io.embeddedcluster.rabbitmq.internal.engine.ConfigFile;
 import io.embeddedcluster.world.RunningCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,8 +17,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One node instead of a container of RabbitMQ.
@@ -28,50 +29,34 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays) imple
     private static final int AMQP_PORT = 5672;
     private static final int HTTP_PORT = 15672;
 
+    private static final String MAIN_FILE = "/etc/rabbitmq/rabbitmq.conf";
     private static final String DELAYED_PLUGIN = "rabbitmq_delayed_message_exchange";
 
-    /** These configs concern the log, and what the image allows anyway. */
-    private static final Pattern HARMLESS = Pattern.compile(
-            "log\\..*|loopback_users.*|definitions\\.import_backend|listeners\\.tcp\\.default=5672|management\\.(tcp|listener)\\.port=15672");
-
-    private static final Pattern DEFINITIONS =
-            Pattern.compile("(management\\.)?load_definitions|definitions\\.local\\.path");
+    /** The image has these ports anyway. */
+    private static final Map<String, String> OF_IMAGE = Map.of(
+            "listeners.tcp.default", "5672", "management.tcp.port", "15672", "management.listener.port", "15672");
 
     static Servers start(Recipe recipe) {
         recipe.requireCommand("rabbitmq-server");
         recipe.dropVariables("RABBITMQ_(ERLANG_COOKIE|NODENAME|LOGS?)");
-        boolean delays =
-                !recipe.takeFiles(".*/" + DELAYED_PLUGIN + "[^/]*\\.ez").isEmpty()
-                        || recipe.image().is(".*delayed.*");
-        recipe.takeFiles("/etc/rabbitmq/enabled_plugins")
+        boolean delays = recipe.dropFiles(".*/" + DELAYED_PLUGIN + "[^/]*\\.ez")
+                || recipe.image().is(".*delayed.*");
+        recipe.paths("/etc/rabbitmq/enabled_plugins").stream()
+                .map(recipe::takeFile)
                 .forEach(list -> requireKnownPlugins(
                         List.of(list.strip().replaceAll("[\\[\\].\\s]", "").split(",", -1)), delays));
         Map<String, String> configs = new LinkedHashMap<>();
         recipe.takeVariables("RABBITMQ_DEFAULT_")
                 .forEach((name, value) -> configs.put("default_" + name.toLowerCase(Locale.ROOT), value));
-        Stream<String> named = recipe.takeVariable("RABBITMQ_CONFIG_FILE").stream()
-                .flatMap(path -> recipe.takeFiles(Pattern.quote(path.replaceFirst("\\.conf$", "") + ".conf")).stream());
-        Stream.concat(named, recipe.takeFiles("/etc/rabbitmq/(rabbitmq|conf\\.d/.*)\\.conf").stream())
-                .flatMap(String::lines)
-                .map(line -> line.strip().replaceFirst("\\s*=\\s*", "="))
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .map(RabbitServers::pair)
-                .filter(pair -> !HARMLESS.matcher(pair[0]).matches()
-                        && !HARMLESS.matcher(String.join("=", pair)).matches())
-                .forEach(pair -> configs.putIfAbsent(pair[0], pair[1]));
+        ConfigFile file = configFile(recipe);
         String release = release(recipe.image());
         RabbitClusterBuilder builder =
                 RabbitCluster.builder().nodes(1).rabbitVersion(release).seed(Settings.seed());
         if (delays) {
             builder.plugin(DELAYED_PLUGIN);
         }
-        configs.forEach((name, value) -> {
-            if (DEFINITIONS.matcher(name).matches()) {
-                define(builder, recipe.takeFile(value));
-            } else {
-                builder.config(name, value);
-            }
-        });
+        file.with(configs).forEach(builder::config);
+        file.pathOfDefinitions().ifPresent(path -> define(builder, recipe.takeFile(path)));
         recipe.requireAllTaken();
         return new RabbitServers(builder.start(), release, delays);
     }
@@ -82,12 +67,24 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays) imple
         return wanted < 400 ? "3.13" : wanted >= 403 && wanted != 499 ? "4.3" : "4.2";
     }
 
-    /** The error does not show the line, which can have a password. */
-    private static String[] pair(String line) {
-        if (!line.contains("=")) {
-            throw new IllegalArgumentException("a line of rabbitmq.conf (expected: name = value)");
+    /** The files in {@code conf.d} follow the main file, and a later line replaces an earlier line. */
+    private static ConfigFile configFile(Recipe recipe) {
+        String main =
+                recipe.takeVariable("RABBITMQ_CONFIG_FILE").orElse(MAIN_FILE).replaceFirst("\\.conf$", "") + ".conf";
+        Map<String, String> settings = new TreeMap<>();
+        for (String paths :
+                List.of(Pattern.quote(MAIN_FILE), Pattern.quote(main), "/etc/rabbitmq/conf\\.d/.*\\.conf")) {
+            recipe.paths(paths)
+                    .forEach(path -> settings.putAll(
+                            ConfigFile.parse(path, recipe.takeFile(path)).settings()));
         }
-        return line.split("=", 2);
+        OF_IMAGE.forEach(settings::remove);
+        ConfigFile file = new ConfigFile(settings);
+        if (!file.unsupportedNames().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the configs " + file.unsupportedNames() + " (expected: configs that the testkit knows)");
+        }
+        return file;
     }
 
     private static void define(RabbitClusterBuilder builder, String definitions) {

@@ -1,12 +1,12 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.internal.config.SavedText;
 import io.embeddedcluster.internal.config.ShownConfigs;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 
 /**
  * All that a test has said about one container. An image takes each variable and each file that it understands, and the rest is refused.
@@ -81,19 +81,29 @@ public final class Recipe {
         variables.keySet().removeIf(name -> name.matches(pattern));
     }
 
-    /** {@return the texts of the files whose paths match a pattern, in the order of their paths} */
-    List<String> takeFiles(String pattern) {
-        return List.copyOf(files.keySet()).stream()
-                .filter(path -> path.matches(pattern))
-                .map(path -> new String(files.remove(path), StandardCharsets.UTF_8))
-                .toList();
+    /** {@return the paths of the files that match a pattern, in their order} */
+    List<String> paths(String pattern) {
+        return files.keySet().stream().filter(path -> path.matches(pattern)).toList();
     }
 
+    /** {@return whether a file has matched} Takes the files whose content does not matter. */
+    boolean dropFiles(String pattern) {
+        return files.keySet().removeIf(path -> path.matches(pattern));
+    }
+
+    /** {@return the text of a file that must be in UTF-8} */
     String takeFile(String path) {
-        return takeFiles(Pattern.quote(path)).stream()
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "the file " + path + " (expected: a file that the test copies into the container)"));
+        return takeFile(path, UnaryOperator.identity());
+    }
+
+    /** @param withoutComments as for {@link SavedText#utf8} */
+    String takeFile(String path, UnaryOperator<String> withoutComments) {
+        byte[] content = files.remove(path);
+        if (content == null) {
+            throw new IllegalArgumentException(
+                    "the file " + path + " (expected: a file that the test copies into the container)");
+        }
+        return SavedText.utf8(path, content, withoutComments);
     }
 
     void requireAllTaken() {

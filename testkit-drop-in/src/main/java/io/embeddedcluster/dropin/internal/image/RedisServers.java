@@ -43,7 +43,8 @@ record RedisServers(RedisCluster redis, int port) implements Servers {
         List<String> parts = List.of((" " + arguments).split("\\s--", -1));
         Stream<String> ofFile = parts.get(0).isBlank()
                 ? Stream.empty()
-                : recipe.takeFile(parts.get(0).strip()).lines();
+                : recipe.takeFile(parts.get(0).strip(), text -> text.replaceAll("(?md)^[ \\t]*#.*", ""))
+                        .lines();
         Map<String, String> configs = new LinkedHashMap<>();
         Stream.concat(ofFile, parts.stream().skip(1))
                 .map(String::strip)

@@ -66,12 +66,14 @@ public final class RabbitConfig {
         this.release = release;
         this.hasDelayedPlugin = hasDelayedPlugin;
         Map<String, String> plain = new TreeMap<>(explicit);
+        plain.forEach(PassiveSettings::check);
+        plain.keySet().removeIf(PassiveSettings::has);
         plain.computeIfPresent(WATERMARK, (name, size) -> inBytes(size));
         this.values = ConfigValues.of("RabbitMQ", DEFINITIONS, plain);
     }
 
     /** As in RabbitMQ, {@code 1GB} is a power of 1,000, and {@code 1GiB} is a power of 1,024. Any other text stays as it is. */
-    private static String inBytes(String size) {
+    static String inBytes(String size) {
         Matcher parts = SIZE.matcher(size);
         if (!parts.matches()) {
             return size;
@@ -83,9 +85,9 @@ public final class RabbitConfig {
                 .toString();
     }
 
-    /** {@return whether the nodes have a setting with this name} */
+    /** {@return whether the nodes accept a setting with this name} */
     public static boolean has(String name) {
-        return DEFINITIONS.containsKey(name);
+        return DEFINITIONS.containsKey(name) || PassiveSettings.has(name);
     }
 
     private static SortedMap<String, ConfigDefinition> definitions() {

@@ -4,9 +4,11 @@ import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The settings in a {@code rabbitmq.conf}. Its errors show no line, because a line can have a password.
@@ -15,33 +17,42 @@ import java.util.regex.Pattern;
  */
 public record ConfigFile(Map<String, String> settings) {
 
-    private static final Pattern SETTING =
-            Pattern.compile("([\\w.\\\\-]+)\\s*=\\s*(?:'([^']*)'|([^#'\\s][^#]*?))\\s*(?:#.*)?");
+    /** Observed with 4.2.5: {@code #} begins a comment, also within double quotes. Single quotes have no escapes, and can hold several lines. */
+    private static final Pattern LINE = Pattern.compile(
+            "\\G\\x{FEFF}?[ \\t]*(?:([\\w-]+(?:\\\\?\\.[\\w-]+)*)[ \\t]*=[ \\t]*"
+                    + "(?>'''\\s*(.*?)\\s*'''|'([^']*)'|([^#'\\s](?:[^#\\r\\n]*[^#\\s])?)))?[ \\t]*(?:#[^\\n]*)?\\r?\\n",
+            Pattern.DOTALL);
+
     private static final List<String> PATHS_OF_DEFINITIONS =
             List.of("load_definitions", "management.load_definitions", "definitions.local.path");
 
     /**
-     * Reads a resource of the class path, or else a file. Of two lines with one name, the later line counts.
+     * Reads a resource of the class path, or else a file.
      *
      * @throws IllegalArgumentException if the file is missing or malformed
      */
     public static ConfigFile read(String location) {
+        return parse(location, InputFile.read("configFile", location));
+    }
+
+    /**
+     * Reads the text of a file. Of two lines with one name, the later line counts.
+     *
+     * @throws IllegalArgumentException if a line is malformed
+     */
+    public static ConfigFile parse(String location, String text) {
         Map<String, String> settings = new TreeMap<>();
-        List<String> lines = InputFile.read("configFile", location)
-                .lines()
-                .map(String::strip)
-                .toList();
-        for (int index = 0; index < lines.size(); index++) {
-            String line = lines.get(index);
-            Matcher parts = SETTING.matcher(line);
-            if (parts.matches()) {
-                settings.put(parts.group(1), Objects.requireNonNullElse(parts.group(2), parts.group(3)));
-            } else if (!line.isEmpty() && !line.startsWith("#")) {
+        Matcher line = LINE.matcher(text + "\n");
+        for (int end = 0; end <= text.length(); end = line.end()) {
+            if (!line.find()) {
+                long number = text.substring(0, end).lines().count() + 1;
                 throw new IllegalArgumentException(
-                        "configFile: line " + (index + 1) + " of " + location + " (expected: name = value)");
+                        "configFile: line " + number + " of " + location + " (expected: name = value)");
             }
+            Stream.of(line.group(2), line.group(3), line.group(4))
+                    .filter(Objects::nonNull)
+                    .forEach(value -> settings.put(line.group(1), value));
         }
-        settings.remove("definitions.import_backend", "local_filesystem");
         return new ConfigFile(settings);
     }
 
@@ -61,9 +72,11 @@ public record ConfigFile(Map<String, String> settings) {
         return all;
     }
 
-    /** {@return whether the file names a file of definitions, by a path on the machine of a real node} */
-    public boolean loadsDefinitions() {
-        return PATHS_OF_DEFINITIONS.stream().anyMatch(settings::containsKey);
+    /** {@return the file of definitions, as a path on the machine of a real node} */
+    public Optional<String> pathOfDefinitions() {
+        return PATHS_OF_DEFINITIONS.stream()
+                .flatMap(name -> Stream.ofNullable(settings.get(name)))
+                .findFirst();
     }
 
     /** {@return the names of the settings that the nodes lack} */

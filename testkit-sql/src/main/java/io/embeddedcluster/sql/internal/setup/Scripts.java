@@ -16,9 +16,17 @@ import java.util.stream.IntStream;
 public final class Scripts {
     private static final Pattern CONNECT = Pattern.compile("(?m)^[ \\t]*\\\\c(?:onnect)? +\"?([\\w-]+)\"?;?[ \\t]*$");
     private static final Pattern WITHOUT_EFFECT = Pattern.compile("(?m)\\A\\x{FEFF}|^\\\\(un)?restrict \\w+$");
+    private static final Pattern COMMENT_OR_QUOTED = Pattern.compile(
+            "(--[^\\n]*)|/\\*.*?\\*/|\\b[eE]'(?:[^'\\\\]++|\\\\.)*+'|'[^']*'|\"[^\"]*\"|(\\$\\w*\\$).*?\\2",
+            Pattern.DOTALL);
     private static final int LIMIT_MILLIS = 300_000;
 
     private Scripts() {}
+
+    /** {@return a script without the comments that begin with two hyphens} psql does not send them, so their encoding does not matter. */
+    public static String withoutComments(String script) {
+        return COMMENT_OR_QUOTED.matcher(script).replaceAll(part -> part.group(1) == null ? "$0" : "");
+    }
 
     /**
      * Runs one script.
