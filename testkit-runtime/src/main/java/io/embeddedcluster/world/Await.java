@@ -22,7 +22,8 @@ public interface Await {
     void isRecovered();
 
     /**
-     * Waits for any condition. The calling thread evaluates it after each journal entry and each effect, and at least every 50 ms.
+     * Waits for any condition. The calling thread evaluates it every millisecond. In a worker of an exploration, it does so after each journal entry
+     * and each effect, and at least every 250 ms.
      *
      * @param what the condition in words, for example {@code "all orders are shipped"}
      */

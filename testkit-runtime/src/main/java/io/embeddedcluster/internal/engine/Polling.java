@@ -22,9 +22,12 @@ public final class Polling {
     /** A wait also pauses so long after an event. So many events cause one question, and the change that an event announces is complete. */
     private static final long SHORTEST_PAUSE_NANOS = Duration.ofMillis(1).toNanos();
 
-    /** With skipped time, a longer pause costs nothing, but each question does. */
+    /**
+     * With skipped time, a longer pause costs nothing, but each question does. Elsewhere the pause must not grow, because a condition can do one step
+     * of the test's work in each call.
+     */
     private static final long LONGEST_PAUSE_NANOS =
-            Duration.ofMillis(SkippedTime.hasAgent() ? 250 : 50).toNanos();
+            SkippedTime.hasAgent() ? Duration.ofMillis(250).toNanos() : SHORTEST_PAUSE_NANOS;
 
     /** A change without an event prolongs a wait by at most one part in so many. */
     private static final int WAIT_PER_PAUSE = 16;
@@ -32,8 +35,8 @@ public final class Polling {
     private Polling() {}
 
     /**
-     * Returns whether the condition became true in time. The pause is a sixteenth of the time waited, from 1 ms to 50 ms, or to 250 ms in a worker. If the condition throws
-     * an exception, the wait ends with this exception.
+     * Returns whether the condition became true in time. The pause is 1 ms. In a worker, it is a sixteenth of the time waited, from 1 ms to 250 ms. If the
+     * condition throws an exception, the wait ends with this exception.
      *
      * @param what the condition in words, as in {@code "all brokers are registered"}
      * @throws EngineException if the thread is interrupted before the condition is true; the message has {@code what}, and the thread stays
@@ -43,7 +46,7 @@ public final class Polling {
         return ask(what, timeout, condition::getAsBoolean, Boolean::booleanValue);
     }
 
-    /** As {@link #await}, but the pause stays at 1 ms. This is for the start of a cluster, whose steps can end without an event. */
+    /** As {@link #await}, but the pause stays at 1 ms in a worker too. This is for the start of a cluster, whose steps can end without an event. */
     public static boolean awaitEagerly(String what, Duration timeout, BooleanSupplier condition) {
         return repeat(what, timeout, condition::getAsBoolean, Boolean::booleanValue, (answer, waitedNanos) -> 0);
     }
@@ -92,7 +95,7 @@ public final class Polling {
         return answer;
     }
 
-    static long pauseNanos(long waitedNanos) {
+    private static long pauseNanos(long waitedNanos) {
         return Math.min(waitedNanos / WAIT_PER_PAUSE, LONGEST_PAUSE_NANOS);
     }
 

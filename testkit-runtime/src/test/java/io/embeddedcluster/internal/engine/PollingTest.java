@@ -58,20 +58,13 @@ class PollingTest {
         assertThat(questionCount.get()).isLessThanOrEqualTo((int) SHORT.toMillis() + 2);
     }
 
+    /** With a pause that grows, this wait would take longer than the test may. */
     @Test
-    void changeWithoutAnEventEndsAWait() {
-        AtomicInteger questionCount = new AtomicInteger();
+    void conditionCanTakeOneRecordInEachCall() {
+        AtomicInteger recordCount = new AtomicInteger();
 
-        assertThat(Polling.await("the pause has grown", FOR_EVER, () -> questionCount.incrementAndGet() == 30))
+        assertThat(Polling.await("all records have come", FOR_EVER, () -> recordCount.incrementAndGet() == 2_000))
                 .isTrue();
-    }
-
-    @Test
-    void pauseGrowsWithTheWaitUpToALimit() {
-        assertThat(Polling.pauseNanos(Duration.ofMillis(160).toNanos()))
-                .isEqualTo(Duration.ofMillis(10).toNanos());
-        assertThat(Polling.pauseNanos(FOR_EVER.toNanos()))
-                .isEqualTo(Duration.ofMillis(50).toNanos());
     }
 
     @Test
