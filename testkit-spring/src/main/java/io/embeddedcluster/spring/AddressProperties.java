@@ -4,6 +4,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,10 +18,13 @@ import org.springframework.core.env.EnumerablePropertySource;
 final class AddressProperties extends EnumerablePropertySource<Object> {
     private final ConfigurableEnvironment environment;
     private final Map<String, Supplier<? extends @Nullable String>> values = new LinkedHashMap<>();
+    private final ReplacementNotice notice;
 
     private AddressProperties(String system, ConfigurableEnvironment environment) {
         super(ClusterBeans.NAME_PREFIX + system + ".addresses");
         this.environment = environment;
+        this.notice =
+                new ReplacementNotice(environment, getName(), name -> find(name).isPresent());
     }
 
     /** {@return an empty source that comes before the application's own properties} */
@@ -58,15 +62,23 @@ final class AddressProperties extends EnumerablePropertySource<Object> {
         return values.keySet().toArray(String[]::new);
     }
 
-    /** A placeholder can spell a name as {@code bootstrapServers}. */
     @Override
     public @Nullable Object getProperty(String name) {
-        return !name.startsWith("spring.")
-                ? null
+        Optional<Supplier<? extends @Nullable String>> value = find(name);
+        if (value.isEmpty()) {
+            return null;
+        }
+        notice.printOnce();
+        return value.get().get();
+    }
+
+    /** A placeholder can spell a name as {@code bootstrapServers}. */
+    private Optional<Supplier<? extends @Nullable String>> find(String name) {
+        return !name.startsWith("spring.") && !name.startsWith("rocketmq.")
+                ? Optional.empty()
                 : values.entrySet().stream()
                         .filter(entry -> entry.getKey().replace("-", "").equalsIgnoreCase(name.replace("-", "")))
                         .findFirst()
-                        .map(entry -> entry.getValue().get())
-                        .orElse(null);
+                        .map(Map.Entry::getValue);
     }
 }

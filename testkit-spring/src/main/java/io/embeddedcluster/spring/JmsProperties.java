@@ -20,10 +20,13 @@ final class JmsProperties extends EnumerablePropertySource<Supplier<JmsCluster>>
     private static final String OWN_BROKER = "spring.artemis.embedded.enabled";
 
     private final ConfigurableEnvironment environment;
+    private final ReplacementNotice notice;
 
     JmsProperties(ConfigurableEnvironment environment, Supplier<JmsCluster> jms) {
         super(ClusterBeans.NAME_PREFIX + "jmsProperties", jms);
         this.environment = environment;
+        this.notice = new ReplacementNotice(
+                environment, getName(), name -> name.equals(CORE_URL) || name.equals(OPENWIRE_URL));
     }
 
     @Override
@@ -43,6 +46,7 @@ final class JmsProperties extends EnumerablePropertySource<Supplier<JmsCluster>>
     }
 
     private List<String> addresses() {
+        notice.printOnce();
         return getSource().get().brokers().stream().map(ClusterNode::address).toList();
     }
 

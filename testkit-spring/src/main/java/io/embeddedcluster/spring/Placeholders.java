@@ -8,7 +8,7 @@ import org.springframework.core.env.PropertySource;
 
 /** Offers the addresses of one cluster under the keys of the stand-alone programs, as in {@code ${embeddedcluster.bootstrap.servers}}. */
 final class Placeholders extends PropertySource<Supplier<RunningCluster>> {
-    private static final String PREFIX = "embeddedcluster.";
+    static final String PREFIX = "embeddedcluster.";
 
     Placeholders(SpringSystem<?> system, Supplier<RunningCluster> cluster) {
         super(ClusterBeans.NAME_PREFIX + system.name() + ".placeholders", cluster);
