@@ -136,6 +136,9 @@ class ExplorationResultTest {
 
         assertThat(failures(results)).isEmpty();
         assertThat(summary(results)).contains(" 0 violations, 0 deadlines, 1 accepted, ");
+        assertThat(summary(results))
+                .contains("of key cuont) matches no fault at any moment")
+                .doesNotContain("Line 2 of");
     }
 
     @EmbeddedRedis(cluster = false)

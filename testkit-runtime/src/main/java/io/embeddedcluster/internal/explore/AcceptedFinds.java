@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,8 +17,9 @@ import java.util.stream.Stream;
  * The finds that a user has accepted. Each line of the file names a test, a fault and a moment, and gives a reason. {@code *} stands for any text.
  *
  * @param file how a hint names the file
+ * @param project empty for a program, which knows only the test that it explores
  */
-public record AcceptedFinds(String file, List<Pattern> lines) {
+public record AcceptedFinds(String file, List<Line> lines, Optional<Project> project) {
     /** The name of the file on the class path of the tests. */
     public static final String NAME = "accepted-finds.txt";
 
@@ -30,37 +32,83 @@ public record AcceptedFinds(String file, List<Pattern> lines) {
     /** A file without such a line has this version too. */
     private static final String VERSION = "version 1";
 
+    /** The tests that share the file. */
+    public interface Project {
+        /** {@return whether a test with this name cannot exist} The name can have stars. */
+        boolean lacks(String test);
+    }
+
+    /**
+     * One line of the file.
+     *
+     * @param number from 1
+     * @param text without the reason
+     */
+    public record Line(int number, String text) {
+        /** {@return the test as the line names it} */
+        String test() {
+            return text.substring(0, text.indexOf(": "));
+        }
+
+        boolean mayName(String test) {
+            return matches(test(), test);
+        }
+
+        boolean accepts(String test, Case planned) {
+            return matches(text, name(test, planned));
+        }
+
+        /** An exploration chooses the second fault of a case only while it runs. */
+        boolean mayAcceptPairThatBeginsWith(String test, Case first) {
+            return matches(text.replaceFirst(" then \\S+ at ", " at "), name(test, first));
+        }
+
+        private static boolean matches(String withStars, String name) {
+            return MomentNames.comparable(name)
+                    .matches(Stream.of(MomentNames.comparable(withStars).split("\\*", -1))
+                            .map(Pattern::quote)
+                            .collect(Collectors.joining(".*")));
+        }
+    }
+
+    /** Makes the finds of a program. */
+    public AcceptedFinds(String file, List<Line> lines) {
+        this(file, lines, Optional.empty());
+    }
+
     /**
      * Reads and closes a file.
      *
      * @throws IllegalArgumentException if a line has no reason or another form, or if the file has a newer version
      */
     public static AcceptedFinds read(String file, InputStream bytes) throws IOException {
-        List<Pattern> patterns = new ArrayList<>();
+        List<Line> lines = new ArrayList<>();
         try (BufferedReader text = new BufferedReader(SavedText.reader(bytes, StandardCharsets.UTF_8))) {
             int number = 0;
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 number++;
                 String stripped = line.replace('\u00a0', ' ').strip();
                 if (!stripped.isEmpty() && !stripped.startsWith("#") && !stripped.equals(VERSION)) {
-                    patterns.add(pattern(stripped, file + ", line " + number));
+                    lines.add(new Line(number, withoutReason(stripped, file + ", line " + number)));
                 }
             }
         }
-        return new AcceptedFinds(file, List.copyOf(patterns));
+        return new AcceptedFinds(file, List.copyOf(lines));
     }
 
-    private static Pattern pattern(String line, String place) {
+    private static String withoutReason(String line, String place) {
         String[] parts = line.split(BECAUSE, 2);
         if (parts.length < 2 || parts[1].strip().equals(PLACEHOLDER) || !parts[0].matches(".+: .+ at .+")) {
             throw new IllegalArgumentException(
                     place + ": \"" + line + "\" (expected: \"" + VERSION + "\", or \"<test>: <fault> at <moment>"
                             + BECAUSE + PLACEHOLDER + "\", as a find prints it, with a reason)");
         }
-        return Pattern.compile(
-                Stream.of(MomentNames.comparable(parts[0].strip()).split("\\*", -1))
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining(".*")));
+        return parts[0].strip();
+    }
+
+    /** {@return the same finds, for the tests of a project} */
+    public AcceptedFinds of(Project tests) {
+        return new AcceptedFinds(file, lines, Optional.of(tests));
     }
 
     private static String name(String test, Case planned) {
@@ -68,9 +116,7 @@ public record AcceptedFinds(String file, List<Pattern> lines) {
     }
 
     boolean has(String test, Case planned) {
-        return lines.stream()
-                .anyMatch(line -> line.matcher(MomentNames.comparable(name(test, planned)))
-                        .matches());
+        return lines.stream().anyMatch(line -> line.accepts(test, planned));
     }
 
     String hint(String test, Case planned) {

@@ -97,6 +97,7 @@ public record Exploration(
                                         + " cases untried.")
                                 .filter(any -> agenda.furtherCount() > 0),
                         idleExceptions(whole.all().toList()).stream(),
+                        UnusedAcceptances.remarks(spec, baselines, rows).stream(),
                         earlier.damage().stream())
                 .flatMap(some -> some)
                 .toList();

@@ -35,7 +35,7 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
                 attributes.seed(),
                 attributes.except(),
                 parallelism,
-                acceptedFinds(test));
+                acceptedFinds(test).of(new TestsOnClassPath(test.getRequiredTestClass())));
         return new JunitExploration(test, spec, WorkerSettings.of(key -> setting(test, key)));
     }
 

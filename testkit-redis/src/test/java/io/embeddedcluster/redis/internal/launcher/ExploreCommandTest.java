@@ -364,4 +364,20 @@ class ExploreCommandTest {
         assertThat(explore("PING", "retries", "--fault", "meteor").output())
                 .startsWith("fault: \"meteor\" (expected: ");
     }
+
+    @Test
+    void acceptedLineThatMatchesNothingGetsARemark() throws Exception {
+        Path finds = Files.writeString(folder.resolve("finds.txt"), """
+                *: * at INCR of key count because it is an estimate
+                *: * at INCR of key cuont because it is an estimate
+                python other.py: lose-answer at INCR of key count because it is an estimate
+                """);
+
+        Result result = explore("INCR count", "retries", "--accepted", finds.toString());
+
+        assertThat(result.output())
+                .contains("cuont) matches no fault at any moment", "count) matches nothing here, because it names")
+                .doesNotContain("Line 1 of");
+        assertThat(result.status()).isZero();
+    }
 }

@@ -1,0 +1,119 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.explore.AcceptedFinds.Line;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.moment.ArmedFault;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Names the lines of the {@link AcceptedFinds} that accept nothing. A line gets no remark only because its test has not run, or because its case was
+ * left out, was not tried, or belongs to another shard.
+ *
+ * <p>Threading: any thread.
+ */
+public final class UnusedAcceptances {
+
+    /** For each line that can name several tests, whether a case of one of them has matched it. The key is the place of the line. */
+    private static final Map<String, Boolean> OF_SEVERAL_TESTS = new LinkedHashMap<>();
+
+    private final AcceptedFinds accepted;
+    private final String test;
+    private final Shard shard;
+    private final List<Case> possible;
+    private final List<Summary.Row> rows;
+
+    /** @param possible a case for each fault at each moment of the test */
+    UnusedAcceptances(AcceptedFinds accepted, String test, Shard shard, List<Case> possible, List<Summary.Row> rows) {
+        this.accepted = accepted;
+        this.test = test;
+        this.shard = shard;
+        this.possible = possible;
+        this.rows = rows;
+    }
+
+    /** {@return sentences for the summary of an exploration} */
+    static List<String> remarks(ExplorationSpec spec, Baselines baselines, List<Summary.Row> rows) {
+        List<Case> possible = Stream.concat(baselines.moments().stream(), baselines.momentsOfSetUp().stream())
+                .flatMap(moment -> moment.faultTypes().stream()
+                        .map(fault -> new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, fault.name())))))
+                .toList();
+        return new UnusedAcceptances(spec.accepted(), spec.test(), spec.shard(), possible, rows).remarks();
+    }
+
+    /** {@return sentences about the lines that can name several tests} Call it after the last test. */
+    public static List<String> takeRemarksOfAllTests() {
+        List<String> remarks = new ArrayList<>();
+        synchronized (OF_SEVERAL_TESTS) {
+            OF_SEVERAL_TESTS.forEach((place, hasMatched) -> {
+                if (!hasMatched) {
+                    remarks.add(place + " matches no case of the tests that this JVM has explored.");
+                }
+            });
+            OF_SEVERAL_TESTS.clear();
+        }
+        return remarks;
+    }
+
+    List<String> remarks() {
+        List<String> remarks = new ArrayList<>();
+        for (Line line : accepted.lines()) {
+            String place = "Line " + line.number() + " of " + accepted.file() + " (" + line.text() + ")";
+            if (accepted.project().filter(tests -> tests.lacks(line.test())).isPresent()) {
+                remarks.add(place + " matches nothing, because the class path has no such test.");
+            } else if (accepted.project().isPresent() && line.test().contains("*")) {
+                noteForEnd(line, place);
+            } else if (namesThisTest(line)) {
+                whyUnused(line).ifPresent(reason -> remarks.add(place + reason));
+            } else if (accepted.project().isEmpty()) {
+                remarks.add(place + " matches nothing here, because it names another test.");
+            }
+        }
+        return remarks;
+    }
+
+    /** Nothing shows whether a class exists for a name with a star, so such a line counts even if it names none of the explored tests. */
+    private void noteForEnd(Line line, String place) {
+        if (line.mayName(test) || line.test().split("#", 2)[0].contains("*")) {
+            boolean hasMatched = matchesCase(line);
+            synchronized (OF_SEVERAL_TESTS) {
+                OF_SEVERAL_TESTS.merge(place, hasMatched, Boolean::logicalOr);
+            }
+        }
+    }
+
+    /** The name of a parameterized test ends with numbers, which a line can lack by mistake. The command of a program can contain a colon. */
+    private boolean namesThisTest(Line line) {
+        return line.mayName(test)
+                || test.startsWith(line.test() + "[")
+                || line.text().startsWith(test + ": ")
+                || matchesCase(line);
+    }
+
+    private Optional<String> whyUnused(Line line) {
+        if (!matchesCase(line)) {
+            return Optional.of(" matches no fault at any moment that this exploration has seen.");
+        }
+        List<Summary.Row> own = rowsOf(line);
+        boolean haveAllPassed = shard.equals(Shard.WHOLE)
+                && !own.isEmpty()
+                && own.stream().allMatch(row -> row.result() == Result.PASSED);
+        return Optional.of(" has accepted no find, because its cases have passed.")
+                .filter(any -> haveAllPassed);
+    }
+
+    private boolean matchesCase(Line line) {
+        return !rowsOf(line).isEmpty()
+                || possible.stream().anyMatch(single -> line.mayAcceptPairThatBeginsWith(test, single));
+    }
+
+    private List<Summary.Row> rowsOf(Line line) {
+        return rows.stream()
+                .filter(row -> line.accepts(test, new Case(Case.OTHER, row.aims())))
+                .toList();
+    }
+}
