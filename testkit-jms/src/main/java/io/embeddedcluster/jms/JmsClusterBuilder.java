@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms;
 
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.jms.internal.engine.ClusterPlan;
@@ -111,6 +112,7 @@ public final class JmsClusterBuilder {
      * @throws IllegalStateException if a fixed port is taken, if the broker's library is missing or too old, or if a broker ends during its start
      */
     public JmsCluster start() {
+        SettingNames.check();
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         ClusterPlan plan = new ClusterPlan(
                 broker == JmsBroker.ARTEMIS, nodeCount, List.copyOf(queues), List.copyOf(topics), config, port);

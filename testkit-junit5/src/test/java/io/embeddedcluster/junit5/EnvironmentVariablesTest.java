@@ -40,6 +40,8 @@ class EnvironmentVariablesTest {
     @ParameterizedTest
     @CsvSource({
         "EMBEDDEDCLUSTER_ENGIN, EMBEDDEDCLUSTER_ENGIN is not a parameter (expected: one of EMBEDDEDCLUSTER_",
+        "EMBEDEDCLUSTER_EXPLORE, EMBEDEDCLUSTER_EXPLORE is not a parameter (expected: one of EMBEDDEDCLUSTER_EXPLORE",
+        "EMBEDDEDREDIS_ENGIN, EMBEDDEDREDIS_ENGIN is not a parameter (expected: one of EMBEDDEDREDIS_ENGINE",
         "EMBEDDED_CLUSTER_ENGINE, EMBEDDED_CLUSTER_ENGINE is not a setting (expected: EMBEDDEDCLUSTER_ENGINE)"
     })
     void aWrongNameIsRefused(String variable, String sentence) throws Exception {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq;
 
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
@@ -235,6 +236,7 @@ public final class RabbitClusterBuilder {
      * @throws IllegalStateException if a fixed port is taken, or if the machine lacks the program of the engine {@code rabbitmq}
      */
     public RabbitCluster start() {
+        SettingNames.check();
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         ClusterPlan plan = plan();
         plan.warnings().forEach(LOG::warn);

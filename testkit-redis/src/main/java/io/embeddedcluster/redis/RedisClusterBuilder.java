@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis;
 
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
@@ -214,6 +215,7 @@ public final class RedisClusterBuilder {
      * @throws IllegalStateException if the machine lacks the program of the engine {@code redis}
      */
     public RedisCluster start() {
+        SettingNames.check();
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         if (engine.orElseGet(() -> RedisProgram.defaultEngine(defaultSettings)).equals(RedisProgram.REAL)) {
             return RunningClusters.add(startRealServers(isRecorded));

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq;
 
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
@@ -117,6 +118,7 @@ public final class RocketMqClusterBuilder {
 
     /** The tests of the check plant bugs in the rules. */
     RocketMqCluster start(FailoverRules rules) {
+        SettingNames.check();
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         RocketMqConfig settings = RocketMqConfig.of(config);
         ClusterPlan plan = new ClusterPlan(

@@ -1,5 +1,6 @@
 package io.embeddedcluster.zeromq;
 
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.zeromq.internal.engine.LinkPlan;
@@ -30,6 +31,7 @@ public final class ZeroMq {
      * @throws io.embeddedcluster.world.ClusterStateException if the port is taken
      */
     public static ZeroMqLink start(String name, String boundEndpoint, int port, long seed) {
+        SettingNames.check();
         return new ZeroMqLink(new LinkPlan(name, boundEndpoint, port), seed);
     }
 }

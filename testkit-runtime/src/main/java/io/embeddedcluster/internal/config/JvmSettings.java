@@ -59,7 +59,7 @@ public final class JvmSettings {
         }
     }
 
-    private static String letters(String name) {
+    static String letters(String name) {
         return name.replace(".", "").replace("-", "").replace("_", "");
     }
 }

@@ -29,7 +29,9 @@ public final class SimilarNames {
 
     /** {@return whether a name can be a known name with a typing error} */
     public static boolean isClose(String name, Collection<String> known) {
-        return known.stream().anyMatch(other -> distance(lower(name), lower(other)) <= MOST_WRONG_LETTERS);
+        return known.stream()
+                .anyMatch(other -> Math.abs(name.length() - other.length()) <= MOST_WRONG_LETTERS
+                        && distance(lower(name), lower(other)) <= MOST_WRONG_LETTERS);
     }
 
     private static String lower(String name) {

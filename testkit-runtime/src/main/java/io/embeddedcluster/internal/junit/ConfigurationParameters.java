@@ -1,10 +1,9 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
-import io.embeddedcluster.internal.config.SimilarNames;
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
@@ -75,12 +73,17 @@ public final class ConfigurationParameters {
     /** {@return the other parameters that are set outside of the project's files, by name; without them, another run would differ} */
     Map<String, String> ofThisRun() {
         Map<String, String> properties = new TreeMap<>();
-        for (String name : names(settings.get())) {
+        for (String name : names()) {
             if (!name.equals(seed)) {
                 JvmSettings.value(name).ifPresent(value -> properties.put(name, value));
             }
         }
         return properties;
+    }
+
+    /** {@return the names of all parameters that the tests of this system read} */
+    public Set<String> names() {
+        return names(settings.get());
     }
 
     private Set<String> names(Set<String> settingNames) {
@@ -170,26 +173,6 @@ public final class ConfigurationParameters {
     private void requireKnown(Set<String> names, PlatformFile file) {
         names.forEach(
                 name -> JvmSettings.refuseOtherSpellings(name, file.values().keySet()));
-        requireKnown(prefix, names, file.values().keySet());
-        requireKnown(prefix, names, System.getProperties().stringPropertyNames());
-        // Kubernetes and CI servers make variables from the names of services and projects.
-        List<String> variables = names.stream().map(JvmSettings::variable).toList();
-        requireKnown(
-                JvmSettings.variable(prefix),
-                variables,
-                System.getenv().entrySet().stream()
-                        .filter(variable ->
-                                !variable.getValue().isBlank() && SimilarNames.isClose(variable.getKey(), variables))
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet()));
-    }
-
-    private static void requireKnown(String prefix, Collection<String> names, Set<String> given) {
-        for (String name : given) {
-            if (name.startsWith(prefix) && !names.contains(name)) {
-                throw new ExtensionConfigurationException(
-                        name + " is not a parameter (expected: one of " + String.join(", ", names) + ")");
-            }
-        }
+        SettingNames.check(prefix, names);
     }
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.PropertiesFile;
+import io.embeddedcluster.internal.config.SettingNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,8 +26,6 @@ import org.slf4j.LoggerFactory;
  * @param ofJunit the values as JUnit reads them
  */
 public record PlatformFile(Map<String, String> values, Properties ofJunit) {
-
-    private static final String NAME = "junit-platform.properties";
 
     /** The parameters of which the user has been warned. */
     private static final Set<String> LOST = ConcurrentHashMap.newKeySet();
@@ -69,7 +68,7 @@ public record PlatformFile(Map<String, String> values, Properties ofJunit) {
      * @throws IllegalArgumentException if the file is malformed
      */
     static PlatformFile read(String prefix) {
-        URL file = loader().getResource(NAME);
+        URL file = loader().getResource(SettingNames.FILE);
         if (file == null) {
             return new PlatformFile(Map.of(), new Properties());
         }

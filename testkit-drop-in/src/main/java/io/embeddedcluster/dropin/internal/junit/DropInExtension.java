@@ -4,6 +4,7 @@ import io.embeddedcluster.dropin.internal.docker.SkipWithoutDocker;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.dropin.internal.spring.PlainEmbeddedKafka;
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.junit.StoredResource;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public final class DropInExtension
     /** JUnit closes the oldest resource last, so the containers of the class have stopped by then. */
     @Override
     public void beforeAll(ExtensionContext context) {
+        SettingNames.check();
         context.getStore(ExtensionContext.Namespace.create(DropInExtension.class))
                 .put(context.getUniqueId(), new StoredResource(Served::requireNoDefect));
     }
