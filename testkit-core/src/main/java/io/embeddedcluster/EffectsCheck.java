@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * was acknowledged and then lost or deleted must have its effect, unless compaction has replaced it.
  *
  * <p>Each check throws a {@link CheckFailedError} that names the record and the reason. It throws a {@link TestkitException} if the result is
- * unknown, for example because an effect has no record, there are no causes, or a partition has no leader. It throws an {@link IllegalArgumentException} for a
+ * unknown, for example because an effect has no record, or a partition has no leader. It throws an {@link IllegalArgumentException} for a
  * topic that does not exist.
  *
  * <p>Threading: any thread.

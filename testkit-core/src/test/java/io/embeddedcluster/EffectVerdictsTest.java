@@ -258,13 +258,26 @@ class EffectVerdictsTest {
     }
 
     @Test
-    void aCheckWithoutCausesHasNoResult() {
-        assertThatThrownBy(() -> effects("shipped", "a coat").check().happenedOnceFor(effects("acepted")))
+    void anEmptyTopicNeedsNoEffectsButMustExist() {
+        Effects<String> billed = effects("billed");
+
+        billed.check().atLeastOnce("orders");
+        billed.check().happenedOnceFor("orders");
+        billed.check().inOrderPerKey("orders");
+        assertThatThrownBy(() -> billed.check().atLeastOnce("odrers")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void anEmptyListNeedsNoEffectsUnlessItsNameLooksWrong() {
+        effects("accepted", "a coat");
+
+        effects("refunded").check().happenedOnceFor(effects("cancelled"));
+        assertThatThrownBy(() -> effects("shipped").check().happenedOnceFor(effects("acepted")))
                 .isInstanceOf(TestkitException.class)
                 .hasMessageContaining("the list \"acepted\" is empty");
-        assertThatThrownBy(() -> effects("billed").check().atLeastOnce("orders"))
+        assertThatThrownBy(() -> effects("shipped", "a coat").check().happenedOnceFor(effects("taken")))
                 .isInstanceOf(TestkitException.class)
-                .hasMessageContaining("have no causes");
+                .hasMessageContaining("the list \"taken\" is empty");
     }
 
     @Test

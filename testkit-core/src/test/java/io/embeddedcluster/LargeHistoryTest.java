@@ -34,12 +34,8 @@ class LargeHistoryTest {
             try (Cluster cluster =
                     Cluster.builder().topic("orders", 1).history(true).start()) {
                 Effects<String> shipped = cluster.effects("shipped");
-                Effects<String> accepted = cluster.effects("accepted");
-                accepted.add("a coat");
-                shipped.add("a coat");
                 System.out.println(
-                        "small: " + shipped.check().atLeastOnce(accepted).isValid());
-                cluster.history().clear();
+                        "small: " + shipped.check().atLeastOnce("orders").isValid());
                 IntStream.range(0, 10_000_000).forEach(i -> shipped.add("order-" + i));
                 System.out.println("large: "
                         + catchThrowable(() -> shipped.check().atLeastOnce("orders"))

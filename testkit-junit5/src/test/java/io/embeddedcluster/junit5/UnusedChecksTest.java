@@ -31,9 +31,7 @@ class UnusedChecksTest {
 
         @Test
         void remembers(Cluster cluster) {
-            cluster.effects("accepted").add("a coat");
-            cluster.effects("shipped").add("a coat");
-            cluster.effects("shipped").check().atLeastOnce(cluster.effects("accepted"));
+            cluster.effects("shipped").check().atLeastOnce("orders");
         }
     }
 }

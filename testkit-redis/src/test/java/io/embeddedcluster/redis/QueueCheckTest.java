@@ -82,6 +82,24 @@ class QueueCheckTest {
     }
 
     @Test
+    void emptyStreamNeedsNoEffects() {
+        ask(client -> client.xgroupCreate("jobs", "workers", StreamEntryID.XGROUP_LAST_ENTRY, true));
+
+        assertThat(done.check().happenedOnceFor("jobs").isValid()).isTrue();
+    }
+
+    @Test
+    void listWhoseJobsTheHistoryHasNotSeenIsNotEmpty() {
+        ask(client -> client.rpush("jobs", "coat", "hat"));
+        redis.history().clear();
+        ask(client -> client.lpop("jobs"));
+
+        assertThatThrownBy(() -> done.check().atLeastOnce("jobs"))
+                .isInstanceOf(ClusterStateException.class)
+                .hasMessageContaining("the history has not seen the messages");
+    }
+
+    @Test
     void errorNamesOnlyTheMisspelledQueue() {
         ask(client -> client.rpush("jobs", "coat"));
 

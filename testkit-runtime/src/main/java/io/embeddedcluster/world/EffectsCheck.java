@@ -7,7 +7,7 @@ import java.util.function.Function;
 /**
  * Compares {@link Effects} with their causes: other effects, the records of Kafka topics, or the jobs of Redis lists and streams. A check looks at
  * the present state, and does not wait for the application. A message that was sent again for lack of a confirmation needs no second effect. Equal causes
- * that one client has sent separately need one effect each. If a fault came between them, or if there are no causes, the result can be unknown.
+ * that one client has sent separately need one effect each. If a fault came between them, the result can be unknown. An empty topic or queue needs no effects.
  *
  * <p>A check of topics covers all their records, also those of earlier tests. The other checks cover what has happened since the world began.
  *

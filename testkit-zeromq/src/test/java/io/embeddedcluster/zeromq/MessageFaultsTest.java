@@ -160,7 +160,7 @@ class MessageFaultsTest extends LinkTestBase {
     void effectsAreComparedWithAllMessagesThatReachTheLink() {
         try (World world = World.of(link)) {
             Effects<String> shipped = world.effects("shipped");
-            assertThatThrownBy(() -> shipped.check().atLeastOnce("feed")).hasMessageContaining("have had a message");
+            assertThat(shipped.check().atLeastOnce("feed").isValid()).isTrue();
             link.faults().message().topic("coat").once().drop();
             link.faults().message().topic("hat").duplicate();
             connectWith("coat", "hat");

@@ -210,6 +210,24 @@ public abstract class SystemContract<C extends RunningCluster> {
     }
 
     @Test
+    @Tag("comparison")
+    final void queueIsNotEmptyOnlyBecauseTheHistoryBeganLate() {
+        assumeTrue(appendsToQueue(), "this client uses no queue");
+        try (C cluster = start();
+                World world = World.of(cluster);
+                Client client = connect(cluster)) {
+            MessageHistory history = (MessageHistory) cluster.history();
+            cluster.await().until("the cluster confirms a value", () -> client.append("coat"));
+            Effects<String> shipped = world.effects("shipped");
+
+            assertThat(history.names())
+                    .anySatisfy(
+                            queue -> assertThatThrownBy(() -> shipped.check().atLeastOnce(queue))
+                                    .hasMessageContaining("the history has not seen the messages"));
+        }
+    }
+
+    @Test
     final void anEventEndsAFault() {
         try (C cluster = start()) {
             ClusterNode node = receiver(cluster);

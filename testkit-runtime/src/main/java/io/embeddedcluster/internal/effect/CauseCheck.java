@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.effect;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.history.RecordText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,11 +75,17 @@ public final class CauseCheck {
                         () -> ""))
                 .toList();
         CauseCheck check = new CauseCheck(query, false, causes, reported);
-        if (causes.stream().noneMatch(cause -> cause.micros() >= query.sinceMicros())) {
+        if (causes.isEmpty() && (!check.effects.isEmpty() || hasSimilarList(causeList, reported))) {
             check.withoutCauses("the list " + RecordText.quoted(causeList)
                     + " is empty (expected: the name of a list with at least one effect)");
         }
         return check.judge();
+    }
+
+    /** Each name makes a list, so only the other lists can show that a name is misspelled. */
+    private static boolean hasSimilarList(String list, List<ReportedEffect> reported) {
+        return SimilarNames.isClose(
+                list, reported.stream().map(ReportedEffect::list).distinct().toList());
     }
 
     /**
@@ -86,14 +93,20 @@ public final class CauseCheck {
      *
      * @param areNamed whether the test has given the messages their names
      * @param causes oldest first
+     * @param mayLackCauses whether the queues may have had messages that the history has not seen
      * @param reported the effects of all lists, oldest first
      */
     public static List<Finding> ofMessages(
-            EffectQuery query, boolean areNamed, List<Cause> causes, List<ReportedEffect> reported) {
+            EffectQuery query,
+            boolean areNamed,
+            List<Cause> causes,
+            boolean mayLackCauses,
+            List<ReportedEffect> reported) {
         CauseCheck check = new CauseCheck(query, areNamed, causes, reported);
         check.effects.forEach(check::match);
-        if (check.effects.isEmpty() && causes.stream().noneMatch(cause -> cause.micros() >= query.sinceMicros())) {
-            check.withoutCauses("the history has no message that needs an effect (expected: at least one message)");
+        if (mayLackCauses && causes.isEmpty() && check.effects.isEmpty()) {
+            check.withoutCauses(
+                    "the history has not seen the messages (expected: history = true, or effects(…) before the first message)");
         }
         return check.findings.isEmpty() ? check.judge() : check.findings;
     }

@@ -208,7 +208,17 @@ public final class QueueCheck implements MessageSources {
                                 () -> trace.fate(send) + trace.forward(send, reading.events()),
                                 () -> trace.copies(send, queues.hasIds()))))));
         causes.sort(Comparator.comparingLong(cause -> cause.origin().micros()));
-        return CauseCheck.ofMessages(query, naming.isPresent(), causes, effects);
+        boolean mayLackCauses = sources.stream().anyMatch(queue -> hasUnseenSend(queue, reading, query));
+        return CauseCheck.ofMessages(query, naming.isPresent(), causes, mayLackCauses, effects);
+    }
+
+    /** Each step of a message shows that the queue has had one. */
+    private boolean hasUnseenSend(String queue, Reading reading, EffectQuery query) {
+        List<Kind> kinds = reading.events().stream()
+                .filter(event -> event.queue().equals(queue) && event.kind() != Kind.DISCARDED)
+                .map(QueueEvent::kind)
+                .toList();
+        return log.hasSkippedSend(queue, query.sinceMicros()) || (!kinds.isEmpty() && !kinds.contains(Kind.SENT));
     }
 
     private EqualMessages.Origin origin(QueueEvent send) {

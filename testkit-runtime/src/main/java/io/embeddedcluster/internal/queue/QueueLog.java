@@ -12,9 +12,27 @@ public final class QueueLog extends TextRecording<QueueEvent> {
 
     private static final int FIRST_FIELD = 6;
 
+    private static final int MOST_UNRECORDED_QUEUES = 10_000;
+
+    /** When each queue got its last message while the log was off; the queue with the oldest time is the first. */
+    private final Map<String, Long> unrecordedMicros = new LinkedHashMap<>();
+
     /** Makes a log that is off. */
     public QueueLog(LongSupplier clockMicros) {
         super(clockMicros);
+    }
+
+    /** Notes that a queue has got a message while the log is off. Otherwise a check would take the queue for empty. */
+    public synchronized void skipSend(String queue) {
+        unrecordedMicros.remove(queue);
+        unrecordedMicros.put(queue, tick());
+        if (unrecordedMicros.size() > MOST_UNRECORDED_QUEUES) {
+            unrecordedMicros.remove(unrecordedMicros.keySet().iterator().next());
+        }
+    }
+
+    synchronized boolean hasSkippedSend(String queue, long sinceMicros) {
+        return unrecordedMicros.getOrDefault(queue, Long.MIN_VALUE) >= sinceMicros;
     }
 
     @Override

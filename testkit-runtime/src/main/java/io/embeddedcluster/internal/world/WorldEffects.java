@@ -248,7 +248,7 @@ final class WorldEffects<T> implements Effects<T> {
                     .toList();
             throw new IllegalArgumentException(
                     owners.size() + " clusters have " + (unknown.isEmpty() ? sources : unknown)
-                            + " (expected: topics of one cluster, or queues of one cluster that have had a message since the history began)");
+                            + " (expected: topics or queues of one cluster; a client must have used a list or stream of Redis since the history began)");
         }
         return owners.get(0);
     }

@@ -71,7 +71,6 @@ public final class EffectCheck {
             EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
         EffectCheck check = new EffectCheck(question, evidence, nowMicros);
         boolean areAllMatched = check.match();
-        check.requireCauses();
         if (question.guarantee() == Guarantee.IN_ORDER_PER_KEY) {
             check.order();
         } else {
@@ -82,24 +81,6 @@ public final class EffectCheck {
             check.effects.forEach(check::count);
         }
         return check.findings.explainedBy(journal);
-    }
-
-    private void requireCauses() {
-        boolean hasNoCause = records.isEmpty()
-                && deleted.byName().isEmpty()
-                && logs.stream().noneMatch(log -> log.mayBeGone(0))
-                && logs.stream().flatMap(log -> evidence.sends(log).stream()).noneMatch(Send::isMissing);
-        if (hasNoCause && effects.isEmpty()) {
-            findings.unknown(
-                    FindingKind.UNMATCHED_EFFECT,
-                    () -> Story.of(
-                            "",
-                            "",
-                            nowMicros,
-                            "the effects " + question.list() + " have no causes, because no record of "
-                                    + String.join(", ", question.topics())
-                                    + " needs an effect (expected: at least one record)"));
-        }
     }
 
     /** {@return whether each effect has a record} */

@@ -143,6 +143,8 @@ public final class MessageLedger {
                     copy.sent.micros());
             log.begin(copy, List.of(event));
             copy.receipt.thenAccept(answer -> log.end(copy, List.of(event.with(event.client(), answer))));
+        } else {
+            log.skipSend(destination);
         }
     }
 

@@ -124,6 +124,8 @@ public final class MessageLedger implements MessageWatcher {
             } else {
                 log.add(sent.with(sent.client(), QueueEvent.Answer.UNASKED));
             }
+        } else {
+            log.skipSend(queue.name().label());
         }
     }
 

@@ -40,6 +40,7 @@ record QueueCommand(QueueRecording recording, Call call, Consumer<QueueEvent> ev
             case "lmove", "blmove", "rpoplpush", "brpoplpush" -> moved(reply);
             case "lrem" -> removed(reply);
             case "xadd" -> added(reply);
+            case "xgroup|create" -> gotGroup(call.argument(2));
             case "xread", "xreadgroup" -> pairs(parts, (key, entries) -> delivered(bytes(key), entries));
             case "xclaim" -> claimed(reply);
             case "xautoclaim" -> claimed(parts.get(1));
@@ -122,6 +123,16 @@ record QueueCommand(QueueRecording recording, Call call, Consumer<QueueEvent> ev
             if (hasWord("maxlen") || hasWord("minid")) {
                 changed(queue, false);
             }
+        }
+    }
+
+    /** A stream can exist without an entry, and a check must then know its name. */
+    private void gotGroup(Bytes key) {
+        if (call.keys()
+                .find(key, StreamValue.class)
+                .filter(stream -> stream.last().isEmpty())
+                .isPresent()) {
+            recording.add(place(key));
         }
     }
 

@@ -53,6 +53,8 @@ public final class QueueSteps implements ClusterObserver {
     public void observe(NodeName node, ClusterEvent event) {
         if (log.isOn()) {
             record(node, event);
+        } else if (event instanceof BrokerEvent.Accepted send) {
+            send.messages().forEach(stored -> log.skipSend(stored.message().realTopic()));
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The messages of a link as operations, as findings, and as causes of effects. */
 public final class LinkHistory extends MessageHistory {
@@ -55,6 +56,8 @@ public final class LinkHistory extends MessageHistory {
                     Optional.of(message.route()),
                     (first, next) -> first.equals(next) ? first : Optional.empty());
             addEvent(QueueEvent.Kind.SENT, message, message.fields());
+        } else {
+            events.skipSend(source(message.route().isToBinder()));
         }
     }
 
@@ -142,12 +145,12 @@ public final class LinkHistory extends MessageHistory {
 
     @Override
     public Set<String> names() {
-        return ledger.obstacle().isPresent() ? Set.of(source(true), source(false)) : Set.copyOf(routes.keySet());
+        return Set.of(source(true), source(false));
     }
 
     @Override
     public boolean has(String source) {
-        return source.equals(link) ? !names().isEmpty() : super.has(source);
+        return source.equals(link) || super.has(source);
     }
 
     @Override
@@ -163,7 +166,7 @@ public final class LinkHistory extends MessageHistory {
                     link + " cannot see the messages of a connection, because " + obstacle.get()
                             + " (expected: a comparison with another list of effects)");
         }
-        List<String> directions = sources.stream().map(this::direction).toList();
+        List<String> directions = sources.stream().flatMap(this::directions).toList();
         List<Finding> findings = super.check(query, directions, naming, reported);
         boolean hasSeveralRoutes =
                 directions.stream().anyMatch(each -> Optional.empty().equals(routes.get(each)));
@@ -175,12 +178,16 @@ public final class LinkHistory extends MessageHistory {
                 : findings;
     }
 
-    private String direction(String source) {
+    /** Without a recorded message, the name of the link stands for both directions. */
+    private Stream<String> directions(String source) {
         if (source.equals(link) && routes.size() > 1) {
             throw new IllegalArgumentException(link + " has messages in both directions (expected: " + source(true)
                     + " or " + source(false) + ")");
         }
-        return source.equals(link) ? source(routes.containsKey(source(true))) : source;
+        if (!source.equals(link)) {
+            return Stream.of(source);
+        }
+        return routes.isEmpty() ? Stream.of(source(true), source(false)) : routes.keySet().stream();
     }
 
     private static List<Finding> unknown(EffectQuery query, String story) {

@@ -1,0 +1,31 @@
+package io.embeddedcluster.published;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.junit5.Topic;
+import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.zeromq.junit.EmbeddedZeroMq;
+import org.junit.jupiter.api.Test;
+
+/** A topic, a queue or a link can be rightly empty. */
+class EmptySourcesTest {
+
+    @Test
+    @EmbeddedCluster(topics = @Topic(name = "orders"))
+    @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "mails"))
+    @EmbeddedZeroMq
+    void checkRefusesOnlyANameThatDoesNotExist(World world) {
+        Effects<String> done = world.effects("done");
+
+        for (String source : new String[] {"orders", "mails", "zeromq", "zeromq/to-binder"}) {
+            assertThat(done.check().atLeastOnce(source).isValid()).isTrue();
+            assertThatThrownBy(() -> done.check().atLeastOnce(source + "s"))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+}
