@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.config;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -151,17 +150,15 @@ public final class SettingNames {
     }
 
     private static Set<String> namesInFile() {
-        URL file = Objects.requireNonNullElseGet(
-                        Thread.currentThread().getContextClassLoader(), ClassLoader::getSystemClassLoader)
-                .getResource(FILE);
-        if (file == null) {
-            return Set.of();
-        }
-        try (InputStream in = file.openStream()) {
-            return PropertiesFile.parse(file.toString(), in.readAllBytes(), name -> false)
-                    .keySet();
+        ClassLoader loader = Objects.requireNonNullElseGet(
+                Thread.currentThread().getContextClassLoader(), ClassLoader::getSystemClassLoader);
+        try (InputStream file = loader.getResourceAsStream(FILE)) {
+            return file == null
+                    ? Set.of()
+                    : PropertiesFile.parse(FILE, file.readAllBytes(), name -> false)
+                            .keySet();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
+            throw new UncheckedIOException("cannot read " + FILE, e);
         }
     }
 

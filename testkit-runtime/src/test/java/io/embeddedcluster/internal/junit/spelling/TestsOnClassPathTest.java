@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.spelling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

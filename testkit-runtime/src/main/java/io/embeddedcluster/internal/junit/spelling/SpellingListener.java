@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.spelling;
 
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.explore.UnusedAcceptances;

@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.spelling;
 
 import io.embeddedcluster.internal.explore.AcceptedFinds;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -9,7 +9,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *
  * @param neighbour any test of the project
  */
-record TestsOnClassPath(Class<?> neighbour) implements AcceptedFinds.Project {
+public record TestsOnClassPath(Class<?> neighbour) implements AcceptedFinds.Project {
 
     @Override
     public boolean lacks(String test) {

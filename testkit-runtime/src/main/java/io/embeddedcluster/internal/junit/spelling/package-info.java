@@ -1,0 +1,5 @@
+/** Finds the names in the settings and files of a user that name nothing. JUnit loads the listener as a service. Threading: any thread. */
+@NullMarked
+package io.embeddedcluster.internal.junit.spelling;
+
+import org.jspecify.annotations.NullMarked;
