@@ -151,7 +151,7 @@ enum Limit implements Scenario {
             client.write(ByteBuffer.allocate(1));
             HandOver.withoutJump(() -> assertThat(selector.select()).isOne());
             assertThat(client.read(ByteBuffer.allocate(1))).isOne();
-            assertThat(Agent.takeUseOfOtherProcess()).isTrue();
+            assertThat(Agent.takeOtherServers()).containsExactly(echo);
             LongWait.SLEEP.run();
         }
     });

@@ -4,8 +4,12 @@ import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContext;
@@ -66,6 +70,14 @@ final class SpringApplication extends HostedApplication {
             case "JmsCluster" -> templates.watchJms();
             default -> {}
         }
+    }
+
+    @Override
+    public List<String> databaseUrls() {
+        return Stream.iterate(test.getApplicationContext(), Objects::nonNull, ApplicationContext::getParent)
+                .flatMap(context -> ClusterBeans.ofType(context, DataSource.class.getName()))
+                .map(source -> DataSourceSettings.of((DataSource) source).url())
+                .toList();
     }
 
     /** A context with declared clusters closes with them. */

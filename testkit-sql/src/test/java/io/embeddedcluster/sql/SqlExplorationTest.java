@@ -91,7 +91,7 @@ class SqlExplorationTest {
                         " 0 violations, 0 deadlines, ",
                         "COMMIT after INSERT into orders and UPDATE stock by shop",
                         "The testkit has not created the database behind db")
-                .doesNotContain("serialization-failure")
+                .doesNotContain("serialization-failure", "Empty")
                 .doesNotContainPattern("passed: .*read-only \\[[^]]*3]");
     }
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.agent;
 
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,7 @@ public final class Agent {
                 Map.of());
         JdkInternals.link();
         StoppedWaits.clear();
+        Set<String> unusedIsLoadedNow = ChangeableFiles.take();
         Waiter.register(Thread.currentThread());
         TIMEKEEPER.start();
         new Rewriter(TIMEKEEPER).install(jvm);
@@ -127,12 +129,17 @@ public final class Agent {
         return TIMEKEEPER.isHeldUp();
     }
 
-    /** {@return whether a server in another process has answered since the last call} */
-    public static boolean takeUseOfOtherProcess() {
-        return Endpoint.takeUseOfOtherProcess();
+    /** {@return the servers in other processes that have answered since the last call} */
+    public static Set<InetSocketAddress> takeOtherServers() {
+        return Endpoint.takeOtherServers();
     }
 
-    /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
+    /** {@return the paths of the files that have been open for both reading and writing since the last call} */
+    public static Set<String> takeChangeableFiles() {
+        return ChangeableFiles.take();
+    }
+
+    /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeOtherServers}. */
     public static void ownServer(int port) {
         Endpoint.OWN_SERVERS.add(port);
     }

@@ -2,12 +2,13 @@ package io.embeddedcluster.internal.agent;
 
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class Endpoint {
     /** For each link that reads the answers of its server: whether more bytes can come, and the port of this server. */
     static final Map<BooleanSupplier, Integer> READERS = new ConcurrentHashMap<>();
 
-    private static final AtomicBoolean HAS_USED_OTHER_PROCESS = new AtomicBoolean();
+    private static final Set<InetSocketAddress> OTHER_SERVERS = ConcurrentHashMap.newKeySet();
 
     volatile boolean isBlocking = true;
 
@@ -43,6 +44,7 @@ final class Endpoint {
     private final AtomicLong readBytes = new AtomicLong();
     private final AtomicLong writtenBytes = new AtomicLong();
     private volatile @Nullable Endpoint peer;
+    private volatile @Nullable InetSocketAddress server;
     private volatile int ports;
     private volatile boolean isClient;
     private volatile boolean isClosed;
@@ -133,8 +135,15 @@ final class Endpoint {
         return writtenBytes.get() == 0 && hasInput(descriptor, JdkInternals.READABLE);
     }
 
-    static boolean takeUseOfOtherProcess() {
-        return HAS_USED_OTHER_PROCESS.getAndSet(false);
+    static Set<InetSocketAddress> takeOtherServers() {
+        Set<InetSocketAddress> taken = new HashSet<>(OTHER_SERVERS);
+        OTHER_SERVERS.removeAll(taken);
+        return taken;
+    }
+
+    void connect(int clientPort, InetSocketAddress to) {
+        server = to;
+        join(clientPort, to.getPort(), true);
     }
 
     /** Finds the other end. Either end can come first, because a server can accept before the call of its client has returned. */
@@ -169,7 +178,10 @@ final class Endpoint {
             if (open.peer == null) {
                 open.lastReadRealNanos = System.nanoTime();
                 open.isAnswerDue = false;
-                HAS_USED_OTHER_PROCESS.compareAndSet(false, open.isClient && !OWN_SERVERS.contains(open.serverPort()));
+                InetSocketAddress server = open.server;
+                if (server != null && !OWN_SERVERS.contains(server.getPort())) {
+                    OTHER_SERVERS.add(server);
+                }
             }
         }
     }

@@ -5,11 +5,12 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Lets one method of the JDK report new threads, new processes and the work of sockets to the agent. */
+/** Lets one method of the JDK report new threads, new processes, opened files and the work of sockets to the agent. */
 final class JdkPatches extends MethodVisitor {
 
     private static final String THREADS = Type.getInternalName(ThreadHooks.class);
     private static final String SOCKETS = Type.getInternalName(SocketHooks.class);
+    private static final String FILES = Type.getInternalName(ChangeableFiles.class);
     private static final String DESCRIPTOR = "Ljava/io/FileDescriptor;";
     private static final String NET = "sun/nio/ch/Net";
     private static final Set<String> OF_THREADS =
@@ -27,7 +28,7 @@ final class JdkPatches extends MethodVisitor {
     }
 
     static boolean concerns(String type) {
-        return type.startsWith("sun/nio/ch/") || OF_THREADS.contains(type);
+        return type.startsWith("sun/nio/ch/") || OF_THREADS.contains(type) || type.equals("java/io/RandomAccessFile");
     }
 
     private boolean is(String simpleName, String beginning) {
@@ -65,6 +66,17 @@ final class JdkPatches extends MethodVisitor {
         } else if (isRead() || isOfSockets("close")) {
             super.visitVarInsn(Opcodes.ALOAD, 1);
             call(SOCKETS, isRead() ? "reading" : "closing", "(" + DESCRIPTOR + ")V");
+        } else if (is("FileChannelImpl", "open(" + DESCRIPTOR + "Ljava/lang/String;ZZ")) {
+            super.visitVarInsn(Opcodes.ALOAD, 0);
+            super.visitVarInsn(Opcodes.ALOAD, 1);
+            super.visitVarInsn(Opcodes.ILOAD, 2);
+            super.visitVarInsn(Opcodes.ILOAD, 3);
+            call(FILES, "opening", "(" + DESCRIPTOR + "Ljava/lang/String;ZZ)V");
+        } else if (is("RandomAccessFile", "open(Ljava/lang/String;I)")) {
+            super.visitVarInsn(Opcodes.ALOAD, 0);
+            super.visitVarInsn(Opcodes.ALOAD, 1);
+            super.visitVarInsn(Opcodes.ILOAD, 2);
+            call(FILES, "opening", "(Ljava/io/RandomAccessFile;Ljava/lang/String;I)V");
         }
     }
 
@@ -88,8 +100,9 @@ final class JdkPatches extends MethodVisitor {
             call(SOCKETS, isRead() ? "read" : "wrote", "(J" + DESCRIPTOR + ")V");
         } else if (is("Net", "connect(Ljava/net/ProtocolFamily;" + DESCRIPTOR + "Ljava/net/InetAddress;I)")) {
             super.visitVarInsn(Opcodes.ALOAD, 1);
+            super.visitVarInsn(Opcodes.ALOAD, 2);
             super.visitVarInsn(Opcodes.ILOAD, 3);
-            call(SOCKETS, "connected", "(" + DESCRIPTOR + "I)V");
+            call(SOCKETS, "connected", "(" + DESCRIPTOR + "Ljava/net/InetAddress;I)V");
         } else if (is("UnixDomainSockets", "connect(" + DESCRIPTOR)) {
             super.visitVarInsn(Opcodes.ALOAD, 0);
             call(SOCKETS, "connected", "(" + DESCRIPTOR + ")V");

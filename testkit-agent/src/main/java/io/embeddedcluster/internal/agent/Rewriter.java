@@ -21,8 +21,9 @@ final class Rewriter implements ClassFileTransformer {
     private static final String OWN_PACKAGE = "io/embeddedcluster/internal/agent/";
     private static final int NAME_AND_TYPE = 12;
 
-    /** Of the classes that the JVM has loaded before the agent, only these can read the clock or wait. */
+    /** Of the classes that the JVM has loaded before the agent, only these can read the clock, wait, or open a file. */
     private static final List<String> EARLY = List.of(
+            "java.io.RandomAccessFile",
             "java.lang.Thread",
             "java.lang.VirtualThread",
             "java.lang.Process",

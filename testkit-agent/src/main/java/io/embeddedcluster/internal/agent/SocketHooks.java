@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.agent;
 
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
@@ -82,8 +83,8 @@ public final class SocketHooks {
     }
 
     /** A socket has begun to connect. */
-    public static void connected(FileDescriptor socket, int serverPort) throws IOException {
-        Endpoint.of(socket).join(JdkInternals.localPort(socket), serverPort, true);
+    public static void connected(FileDescriptor socket, InetAddress server, int port) throws IOException {
+        Endpoint.of(socket).connect(JdkInternals.localPort(socket), new InetSocketAddress(server, port));
     }
 
     /** A socket has begun to connect to a path. */

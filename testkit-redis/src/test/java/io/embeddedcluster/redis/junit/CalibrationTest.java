@@ -22,8 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -73,28 +76,46 @@ class CalibrationTest {
         }
     }
 
-    @Test
-    void runsThatShareAServerFollowOneAnotherAlthoughTheyPassSideBySide() {
+    @ParameterizedTest
+    @ValueSource(strings = {"skipped", "real"})
+    void runsThatShareAServerNeverOverlapAlthoughTheyWouldPassSideBySide(String time) {
         assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
-        try (RedisCluster database = RedisCluster.builder().singleServer().start()) {
+        try (RedisCluster database = RedisCluster.builder().singleServer().start();
+                Jedis client = new Jedis(HostAndPort.from(database.addresses()))) {
             String address = DatabaseTestCase.ADDRESS + "=" + database.addresses();
+            String clock = "embeddedcluster.explore.time=" + time;
 
-            assertThat(summaryOfGreen(DatabaseTestCase.class, address))
-                    .contains("in one worker, with skipped time, because the test uses a server in another process");
-            assertThat(summaryOfGreen(DatabaseTestCase.class, address, TWO)).doesNotContain("The cases run");
+            String summary = summaryOfGreen(DatabaseTestCase.class, address, clock);
+
+            assertThat(String.join("", client.lrange("visits", 0, -1))).matches("(<>)+");
+            assertThat(summary).contains("The cases run in one worker, ");
+            if (time.equals("skipped") || OS.LINUX.isCurrentOs()) {
+                assertThat(summary)
+                        .contains("because the test uses a server in another process")
+                        .contains("does not restore: the server " + database.addresses() + ".");
+            }
+            assertThat(summaryOfGreen(DatabaseTestCase.class, address, clock, TWO))
+                    .doesNotContain("The cases run");
         }
     }
 
     static class DatabaseTestCase extends Cart {
         private static final String ADDRESS = "database.address";
 
+        private Jedis database;
+
         @RegisterExtension
         private final BeforeEachCallback setup = context -> {
-            try (Jedis database = new Jedis(
-                    HostAndPort.from(context.getConfigurationParameter(ADDRESS).orElseThrow()))) {
-                database.flushAll();
-            }
+            database = new Jedis(
+                    HostAndPort.from(context.getConfigurationParameter(ADDRESS).orElseThrow()));
+            database.rpush("visits", "<");
         };
+
+        @AfterEach
+        void leave() {
+            database.rpush("visits", ">");
+            database.close();
+        }
     }
 
     @Test

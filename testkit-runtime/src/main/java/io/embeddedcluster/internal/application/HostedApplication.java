@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.application;
 
 import io.embeddedcluster.world.RunningCluster;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -49,6 +50,9 @@ public abstract class HostedApplication {
      * @param isClassOfTest gets the name of a class
      */
     public abstract void noteSenders(RunningCluster cluster, Predicate<String> isClassOfTest);
+
+    /** {@return the URLs of the databases that the application knows} */
+    public abstract List<String> databaseUrls();
 
     /** Closes the application if it runs, so that its next test gets a new application. */
     public abstract void close();

@@ -228,6 +228,16 @@ public class SystemAdapter {
         return Optional.empty();
     }
 
+    /** {@return the URL of the database behind a link, if the testkit does not give each run the same data} */
+    public Optional<String> unrestoredDatabase() {
+        return Optional.empty();
+    }
+
+    /** {@return how long after its last use a usual pool hands out a connection without a check} */
+    public Duration uncheckedTimeInPools() {
+        return Duration.ZERO;
+    }
+
     /** {@return why the application needs real time, as a part of a sentence} */
     public Optional<String> againstSkippedTime() {
         return Optional.empty();

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.explore.ResultFiles;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.overview.Overview;
 import io.embeddedcluster.internal.report.FileName;
+import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,7 +86,7 @@ final class ExploreOptions {
             paramLabel = "<n>",
             scope = ScopeType.INHERIT,
             description =
-                    "How many runs can work at the same time. By default, runs overlap if two runs without faults pass side by side, and if there is no link.")
+                    "How many runs can work at the same time. By default, runs overlap on Linux if the test uses no link and no other server or store, and if two runs pass side by side.")
     private @Nullable Integer parallelism;
 
     @Option(
@@ -159,7 +160,8 @@ final class ExploreOptions {
         if (Files.exists(results) && !Files.isDirectory(results)) {
             throw new IllegalArgumentException("--results: " + results + " (expected: a folder, not a file)");
         }
-        ProgramRuns runs = new ProgramRuns(systems, world -> new CommandTrial(world, test), out);
+        ProgramRuns runs =
+                new ProgramRuns(systems, world -> new CommandTrial(world, test), StoreWatch.ofChildProcesses(), out);
         ResultFiles files = ending -> Files.createDirectories(results)
                 .resolve(FileName.ofWords(exploration.test()) + ending)
                 .toAbsolutePath();

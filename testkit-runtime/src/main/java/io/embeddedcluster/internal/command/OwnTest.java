@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.command;
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
@@ -24,8 +25,8 @@ public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps)
      * @return whether a run has failed
      */
     public boolean explore(Duration limit, long seed, PrintWriter out) {
-        try (ProgramRuns runs =
-                new ProgramRuns(List.of(system), launched -> new Execution(launched.world(), steps), out)) {
+        try (ProgramRuns runs = new ProgramRuns(
+                List.of(system), launched -> new Execution(launched.world(), steps), StoreWatch.NONE, out)) {
             Exploration.summarize(ExplorationSpec.ofOwnTest(name, limit, seed, List.of(), true), runs)
                     .filter(summary -> !runs.hasFailed())
                     .ifPresent(summary -> summary.text().lines().forEach(out::println));

@@ -8,6 +8,8 @@ import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.explore.Runner;
 import io.embeddedcluster.internal.explore.Trial;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.store.SeenStores;
+import io.embeddedcluster.internal.store.StoreWatch;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +30,7 @@ final class ProgramRuns implements Runner, AutoCloseable {
 
     private final List<LaunchedSystem> systems;
     private final Function<LaunchedWorld, Trial> trials;
+    private final StoreWatch storeWatch;
     private final PrintWriter out;
     private final Set<LaunchedWorld> running = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Outcome> interruption = new CompletableFuture<>();
@@ -35,7 +39,12 @@ final class ProgramRuns implements Runner, AutoCloseable {
     private int runCount;
 
     /** @param trials makes the test for the clusters of one run */
-    ProgramRuns(List<LaunchedSystem> systems, Function<LaunchedWorld, Trial> trials, PrintWriter out) {
+    ProgramRuns(
+            List<LaunchedSystem> systems,
+            Function<LaunchedWorld, Trial> trials,
+            StoreWatch storeWatch,
+            PrintWriter out) {
+        this.storeWatch = storeWatch;
         this.systems = systems;
         this.trials = trials;
         this.out = out;
@@ -72,12 +81,19 @@ final class ProgramRuns implements Runner, AutoCloseable {
         }
         String title = "run " + ++runCount + ", " + run.name() + ": ";
         return CompletableFuture.supplyAsync(
-                        () -> {
-                            print(title + execute(run, seed));
-                            return run.outcome();
-                        },
-                        work -> new Thread(work, "testkit-run").start())
+                        () -> executeAndPrint(title, run, seed), work -> new Thread(work, "testkit-run").start())
                 .applyToEither(interruption, outcome -> outcome);
+    }
+
+    private Outcome executeAndPrint(String title, Run run, long seed) {
+        Supplier<SeenStores> watch = run.watchStores(storeWatch);
+        SeenStores stores;
+        try {
+            print(title + execute(run, seed));
+        } finally {
+            stores = watch.get();
+        }
+        return run.outcome().with(stores);
     }
 
     private String execute(Run run, long seed) {

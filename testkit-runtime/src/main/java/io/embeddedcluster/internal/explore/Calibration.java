@@ -2,10 +2,12 @@ package io.embeddedcluster.internal.explore;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Finds the fastest way in which a test passes without faults: side by side with skipped time, alone, in real time, or in its own JVM. A way counts
- * only if the test passes twice in one JVM, because the next case meets what a run has left behind.
+ * only if the test passes twice in one JVM, because the next case meets what a run has left behind. The first run always works alone, and shows whether
+ * the test has {@link SharedStores}.
  *
  * <p>Threading: the thread of the exploration.
  */
@@ -22,6 +24,7 @@ final class Calibration {
     /** Why the way is not the fastest way; empty if it is. */
     private String reason = "";
 
+    private SharedStores stores = SharedStores.UNKNOWN;
     private boolean hasRunInOwnJvm;
 
     /**
@@ -30,7 +33,13 @@ final class Calibration {
      * @param second the outcome of the second run without faults, with its page
      * @param hasRunInOwnJvm whether the test has run without faults outside of the workers
      */
-    record Calibrated(Way way, Outcome first, Outcome second, Optional<String> remark, boolean hasRunInOwnJvm) {
+    record Calibrated(
+            Way way,
+            Outcome first,
+            Outcome second,
+            SharedStores stores,
+            Optional<String> remark,
+            boolean hasRunInOwnJvm) {
 
         Baselines baselines() {
             return new Baselines(
@@ -55,7 +64,7 @@ final class Calibration {
         if (fastest.isPresent()) {
             return fastest;
         }
-        Outcome first = runs.execute(own, QuietRun.first());
+        Outcome first = alone(own, QuietRun.first());
         hasRunInOwnJvm = true;
         if (!first.hasPassed()) {
             return Optional.empty();
@@ -78,75 +87,110 @@ final class Calibration {
 
     private Optional<Calibrated> inWorkers(Workers workers, boolean skipsTime) {
         Runner runner = workers.runner(skipsTime);
-        Way alone = new Way(skipsTime ? Way.Place.WORKERS_THAT_SKIP_TIME : Way.Place.WORKERS, runner, 1);
-        Optional<String> againstOverlap = Optional.empty();
-        if (workers.count() > 1) {
-            List<Outcome> pair = runs.executeTogether(runner, List.of(QuietRun.probe(""), QuietRun.probe("")));
-            Optional<Outcome> first = pair.stream().filter(Outcome::hasPassed).findFirst();
-            againstOverlap = failureOf(pair).or(() -> sharedServer(workers));
-            if (againstOverlap.isPresent()) {
-                // The other run may have done a part of the work, whose moments the plan would then lack.
-                first = first.map(disturbed -> runs.execute(runner, QuietRun.probe("")))
-                        .filter(Outcome::hasPassed);
-            }
-            Optional<Outcome> second = first.map(passed -> runs.execute(runner, QuietRun.probe(title)))
-                    .filter(Outcome::hasPassed);
-            if (second.isPresent()) {
-                Way way = againstOverlap.isPresent() ? alone : new Way(alone.place(), runner, workers.count());
-                return Optional.of(calibrated(way, first.orElseThrow(), second.get(), againstOverlap));
-            }
+        Way widest = new Way(skipsTime ? Way.Place.WORKERS_THAT_SKIP_TIME : Way.Place.WORKERS, runner, workers.count());
+        Attempt attempt = new Attempt(widest, alone(runner, QuietRun.probe("")), () -> QuietRun.probe(title));
+        if (attempt.failsAsPair(workers.isCountGiven())) {
+            // The pair can have left a port or a file in each of its workers.
             workers.discard();
+            attempt.beginAgain(alone(runner, QuietRun.probe("")));
         }
-        Outcome first = runs.execute(runner, QuietRun.probe(""));
-        Outcome second = first.hasPassed() ? runs.execute(runner, QuietRun.probe(title)) : first;
-        if (second.hasPassed()) {
-            Optional<String> against = againstOverlap.or(() ->
-                    Optional.of("the test fails after it has run side by side").filter(any -> workers.count() > 1));
-            return Optional.of(calibrated(alone, first, second, against));
+        Optional<Calibrated> found = attempt.result();
+        if (found.isEmpty()) {
+            workers.discard();
+            reason = "the test fails " + (skipsTime ? "with skipped time" : "in a worker")
+                    + inBrackets(attempt.second());
         }
-        workers.discard();
-        reason = "the test fails " + (skipsTime ? "with skipped time" : "in a worker") + inBrackets(second);
-        return Optional.empty();
-    }
-
-    private static Optional<String> failureOf(List<Outcome> pair) {
-        return pair.stream()
-                .filter(outcome -> !outcome.hasPassed())
-                .findFirst()
-                .map(failed -> "two runs fail side by side" + inBrackets(failed));
-    }
-
-    /** Two runs can pass by luck although they share a database. One run could then hide the bug of another run. */
-    private static Optional<String> sharedServer(Workers workers) {
-        return Optional.of("the test uses a server in another process, which the runs may share")
-                .filter(any -> workers.haveUsedOtherProcess() && !workers.isCountGiven());
+        return found;
     }
 
     private Optional<Calibrated> withoutWorkers(Outcome first) {
-        Optional<String> againstOverlap = Optional.empty();
-        if (spec.parallelism() == ExplorationSpec.CALIBRATED) {
-            List<Outcome> pair = runs.executeTogether(own, List.of(QuietRun.probe(title), QuietRun.probe("")));
-            againstOverlap = failureOf(pair);
-            if (againstOverlap.isEmpty()) {
-                // A process in real time waits for most of its run.
-                int width = Math.min(MOST_OVERLAPPING, 2 * Runtime.getRuntime().availableProcessors());
-                return Optional.of(
-                        calibrated(new Way(Way.Place.OWN_JVM, own, width), first, pair.get(0), Optional.empty()));
-            }
+        boolean isWidthGiven = spec.parallelism() != ExplorationSpec.CALIBRATED;
+        // A process in real time waits for most of its run.
+        int width = isWidthGiven
+                ? spec.parallelism()
+                : Math.min(MOST_OVERLAPPING, 2 * Runtime.getRuntime().availableProcessors());
+        Attempt attempt = new Attempt(new Way(Way.Place.OWN_JVM, own, width), first, () -> QuietRun.second(title));
+        if (isWidthGiven) {
+            attempt.askStores(true);
+        } else if (attempt.failsAsPair(false)) {
+            attempt.beginAgain(first);
         }
-        Outcome second = runs.execute(own, QuietRun.second(title));
-        Way way = new Way(Way.Place.OWN_JVM, own, Math.max(1, spec.parallelism()));
-        return second.hasPassed() ? Optional.of(calibrated(way, first, second, againstOverlap)) : Optional.empty();
+        return attempt.result();
     }
 
-    private Calibrated calibrated(Way way, Outcome first, Outcome second, Optional<String> againstOverlap) {
-        String reasons = againstOverlap
-                .map(against -> reason.isEmpty() ? against : reason + ", and " + against)
-                .orElse(reason);
-        String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " "
-                + second.baseline().orElseThrow().adviceOnData();
-        return new Calibrated(
-                way, first, second, Optional.of(remarks.strip()).filter(text -> !text.isEmpty()), hasRunInOwnJvm);
+    private Outcome alone(Runner runner, QuietRun run) {
+        Outcome outcome = runs.execute(runner, run);
+        stores = stores.plus(outcome.stores());
+        return outcome;
+    }
+
+    /** The runs that follow a first run in one way. */
+    private final class Attempt {
+
+        private final Way widest;
+        private final Supplier<QuietRun> secondRun;
+        private Outcome first;
+        private Optional<Outcome> second = Optional.empty();
+        private Optional<String> againstOverlap = Optional.empty();
+
+        Attempt(Way widest, Outcome first, Supplier<QuietRun> secondRun) {
+            this.widest = widest;
+            this.first = first;
+            this.secondRun = secondRun;
+        }
+
+        /** Only a second run shows whether a server or a file outlasts a run. */
+        void askStores(boolean isWidthGiven) {
+            if (!stores.seen().all().isEmpty()) {
+                Outcome unusedIsKept = second();
+            }
+            againstOverlap = stores.againstOverlap(isWidthGiven).filter(any -> widest.width() > 1);
+        }
+
+        /** Tries two runs side by side, unless they could share a store. The first of them gets the JVM of the earlier runs. */
+        boolean failsAsPair(boolean isWidthGiven) {
+            askStores(isWidthGiven);
+            if (widest.width() == 1
+                    || againstOverlap.isPresent()
+                    || !second.orElse(first).hasPassed()) {
+                return false;
+            }
+            List<Outcome> pair =
+                    runs.executeTogether(widest.runner(), List.of(QuietRun.probe(title), QuietRun.probe("")));
+            againstOverlap = pair.stream()
+                    .filter(outcome -> !outcome.hasPassed())
+                    .findFirst()
+                    .map(failed -> "two runs fail side by side" + inBrackets(failed));
+            second = second.or(() -> Optional.of(pair.get(0)));
+            return againstOverlap.isPresent();
+        }
+
+        void beginAgain(Outcome newFirst) {
+            first = newFirst;
+            second = Optional.empty();
+        }
+
+        /** {@return the second run, which takes place now if it has not yet; or the first run, if the first run has failed} */
+        Outcome second() {
+            if (second.isEmpty()) {
+                second = Optional.of(first.hasPassed() ? alone(widest.runner(), secondRun.get()) : first);
+            }
+            return second.orElseThrow();
+        }
+
+        Optional<Calibrated> result() {
+            if (!second().hasPassed()) {
+                return Optional.empty();
+            }
+            Way way = againstOverlap.isPresent() ? new Way(widest.place(), widest.runner(), 1) : widest;
+            String reasons = againstOverlap
+                    .map(against -> reason.isEmpty() ? against : reason + ", and " + against)
+                    .orElse(reason);
+            String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " "
+                    + second().baseline().orElseThrow().adviceOnData();
+            Optional<String> remark = Optional.of(remarks.strip()).filter(text -> !text.isEmpty());
+            return Optional.of(new Calibrated(way, first, second(), stores, remark, hasRunInOwnJvm));
+        }
     }
 
     private static String remark(Way way, String reason) {

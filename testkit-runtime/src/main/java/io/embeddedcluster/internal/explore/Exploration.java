@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param own executes the runs whose failures the user sees, in real time
  * @param workers execute the other runs, if the test passes there
- * @param progress gets one line when the search begins
+ * @param progress gets one line when the search begins, and one more if the test has stores that the testkit has not created
  */
 public record Exploration(
         ExplorationSpec spec,
@@ -61,11 +62,15 @@ public record Exploration(
         Plan.requireOwnAddresses(baselines);
         boolean skipsTime = calibrated.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME;
         Plan whole = Plan.of(baselines, spec.except(), skipsTime);
-        Plan plan =
-                new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further()).only(this::isWantedInShard);
+        Optional<String> warning = calibrated.stores().warning();
+        // A setup that a fault ends half-way lets the cleanup put back what the setup has never saved.
+        Predicate<Case> isHarmless = planned -> warning.isEmpty() || !planned.isInSetUp();
+        Plan plan = new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further())
+                .only(isHarmless.and(this::isWantedInShard));
         progress.accept("Exploring " + spec.test() + ": a plan of "
                 + Summary.number(plan.cases().size(), "case") + ", "
                 + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
+        warning.ifPresent(progress);
         Agenda agenda = new Agenda(
                 plan,
                 earlier,
@@ -87,6 +92,8 @@ public record Exploration(
                 .flatMap(some -> some)
                 .toList();
         List<String> remarks = Stream.of(
+                        warning.stream(),
+                        warning.flatMap(any -> runs.remarkOnLeftData()).stream(),
                         calibrated.remark().stream(),
                         workers.stream().flatMap(given -> given.remark().stream()),
                         RunData.remarkOnUnrestored(
@@ -101,18 +108,15 @@ public record Exploration(
                         earlier.damage().stream())
                 .flatMap(some -> some)
                 .toList();
+        List<String> untriedKinds = Stream.concat(
+                        baselines.untriedKinds(skipsTime).stream(),
+                        Stream.of(
+                                        "faults before the test method, because the test has stores that the testkit does not restore")
+                                .filter(any -> !whole.all().allMatch(isHarmless)))
+                .toList();
         Duration time = Duration.ofNanos(System.nanoTime() - beginNanos);
         return new Explored(
-                new Summary(
-                        spec.test(),
-                        spec.shard(),
-                        runs.count(),
-                        time,
-                        rows,
-                        "",
-                        remarks,
-                        baselines.untriedKinds(skipsTime),
-                        false),
+                new Summary(spec.test(), spec.shard(), runs.count(), time, rows, "", remarks, untriedKinds, false),
                 album,
                 search.failuresOfWorkers(),
                 Optional.of(baselines.second().time()).filter(any -> !calibrated.hasRunInOwnJvm()));

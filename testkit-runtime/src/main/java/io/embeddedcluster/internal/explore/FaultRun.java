@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.judge.Observation.Faults;
+import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.LaterMoments;
@@ -150,6 +151,9 @@ final class FaultRun extends Run {
                             ? "an instance has failed after the test: " + late.story()
                             : "the test has failed while it cleaned up: " + firstLine(failure.toString())));
         }
+        if (!(failure instanceof InstanceFailure)) {
+            end(outcome().withFailedCleanup());
+        }
         return new Dismissal("the end of a run with faults has failed: " + failure);
     }
 
@@ -177,6 +181,7 @@ final class FaultRun extends Run {
         private final HeldTest held;
         private final LaterMoments later;
         private final List<InstanceFailure> deaths = new ArrayList<>();
+        private boolean hasRested;
 
         WithFaults(Trial trial) {
             this.trial = trial;
@@ -277,10 +282,24 @@ final class FaultRun extends Run {
                             .with(Picture.ofCase(
                                     planned.name(), world.timeline(), outcome().text())));
                 }
+                awaitClients();
             }
         }
 
+        /** The cleanup of the test follows, and needs clients that work. */
+        private void awaitClients() {
+            if (!hasRested && armed.stream().anyMatch(ArmedFault::wasCutShort)) {
+                awaitRest();
+            }
+            armed.stream()
+                    .flatMapToLong(fault -> fault.recoveredNanos().stream())
+                    .max()
+                    .ifPresent(nanos ->
+                            BeforeCleanup.awaitPools(world.members(), Duration.ofNanos(System.nanoTime() - nanos)));
+        }
+
         private void awaitRest() {
+            hasRested = true;
             if (trial.mayLeaveClients()) {
                 new Rest(world.moments(), log).await((int) baselines.least(Baseline::population));
             }

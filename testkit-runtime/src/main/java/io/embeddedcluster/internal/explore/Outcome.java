@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.store.SeenStores;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -46,17 +47,32 @@ public final class Outcome implements Serializable {
     private final Picture page;
     private final @Nullable AssertionError report;
 
+    private final SeenStores stores;
+    private final boolean hasCleanupFailed;
+
     private Outcome(
-            Ending ending, String text, @Nullable Serializable result, Picture page, @Nullable AssertionError report) {
+            Ending ending,
+            String text,
+            @Nullable Serializable result,
+            Picture page,
+            @Nullable AssertionError report,
+            SeenStores stores,
+            boolean hasCleanupFailed) {
         this.ending = ending;
         this.text = text;
         this.result = result;
         this.page = page;
         this.report = report;
+        this.stores = stores;
+        this.hasCleanupFailed = hasCleanupFailed;
     }
 
     private static Outcome of(Ending ending, String text) {
-        return new Outcome(ending, text, null, Picture.NONE, null);
+        return of(ending, text, null);
+    }
+
+    private static Outcome of(Ending ending, String text, @Nullable Serializable result) {
+        return new Outcome(ending, text, result, Picture.NONE, null, SeenStores.UNKNOWN, false);
     }
 
     static Outcome withoutResult(String text) {
@@ -65,12 +81,7 @@ public final class Outcome implements Serializable {
 
     /** @param text of the failure, or empty */
     static Outcome observed(Observed observed, String text) {
-        return new Outcome(
-                observed.observation().failure() == null ? Ending.PASSED : Ending.FAILED,
-                text,
-                observed,
-                Picture.NONE,
-                null);
+        return of(observed.observation().failure() == null ? Ending.PASSED : Ending.FAILED, text, observed);
     }
 
     /**
@@ -80,7 +91,7 @@ public final class Outcome implements Serializable {
      * @param page of the run; can be {@link Picture#NONE}
      */
     static Outcome passed(@Nullable Baseline baseline, Picture page) {
-        return new Outcome(Ending.PASSED, "", baseline, page, null);
+        return of(Ending.PASSED, "", baseline).with(page);
     }
 
     /** {@return the outcome of a run in a worker whose test has failed outside of its method, or has not run} */
@@ -94,16 +105,26 @@ public final class Outcome implements Serializable {
     }
 
     Outcome with(Picture picture) {
-        return new Outcome(ending, text, result, picture, report);
+        return new Outcome(ending, text, result, picture, report, stores, hasCleanupFailed);
+    }
+
+    /** {@return this outcome with further stores that the run has used} */
+    public Outcome with(SeenStores more) {
+        return new Outcome(ending, text, result, page, report, stores.plus(more), hasCleanupFailed);
+    }
+
+    Outcome withFailedCleanup() {
+        return new Outcome(ending, text, result, page, report, stores, true);
     }
 
     Outcome asShown(boolean failsTest) {
-        return new Outcome(failsTest ? Ending.REPORTED : Ending.WARNED, text, result, page, null);
+        return new Outcome(
+                failsTest ? Ending.REPORTED : Ending.WARNED, text, result, page, null, stores, hasCleanupFailed);
     }
 
     /** {@return this outcome with a failure that the user must see, because its worker cannot show it} */
     public Outcome withReport(AssertionError failure) {
-        return new Outcome(ending, text, result, page, failure);
+        return new Outcome(ending, text, result, page, failure, stores, hasCleanupFailed);
     }
 
     Ending ending() {
@@ -157,6 +178,15 @@ public final class Outcome implements Serializable {
 
     Optional<Observed> observed() {
         return result instanceof Observed observed ? Optional.of(observed) : Optional.empty();
+    }
+
+    SeenStores stores() {
+        return stores;
+    }
+
+    /** {@return whether the cleanup of the test has failed, or may not have run} */
+    boolean mayHaveLeftData() {
+        return hasCleanupFailed || ending == Ending.LOST || ending == Ending.FAILED_OUTSIDE;
     }
 
     Picture page() {

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.cause.UsualSteps;
@@ -12,6 +13,9 @@ import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.moment.Step;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.store.ForeignStore;
+import io.embeddedcluster.internal.store.SeenStores;
+import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +104,11 @@ public final class QuietRun extends Run {
     }
 
     @Override
+    public Supplier<SeenStores> watchStores(StoreWatch watch) {
+        return isBaseline ? watch.begin() : super.watchStores(watch);
+    }
+
+    @Override
     public Duration limit() {
         return LIMIT;
     }
@@ -148,11 +158,19 @@ public final class QuietRun extends Run {
                     }
                     Baseline baseline = isBaseline ? baseline(trial, counter.counts(), countsOfSetUp, log) : null;
                     check(world);
-                    end(Outcome.passed(
-                            baseline, title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline())));
+                    Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
+                    end(Outcome.passed(baseline, page).with(databases(world)));
                 }
             }
         };
+    }
+
+    private static SeenStores databases(JoinedWorld world) {
+        Stream<String> urls = Stream.concat(
+                world.members().stream().flatMap(member -> member.adapter().unrestoredDatabase().stream()),
+                HostedApplication.ofThisThread().stream().flatMap(application -> application.databaseUrls().stream()));
+        return new SeenStores(
+                urls.flatMap(url -> ForeignStore.database(url).stream()).collect(Collectors.toSet()), false);
     }
 
     private void check(JoinedWorld world) throws Throwable {

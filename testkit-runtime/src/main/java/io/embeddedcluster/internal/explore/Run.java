@@ -2,10 +2,13 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.application.InstanceFailure;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.store.SeenStores;
+import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One run of an exploration. A worker gets a copy of it. Threading: a {@link Runner} executes it on any thread. */
@@ -108,6 +111,11 @@ public abstract class Run implements Serializable {
 
     /** {@return whether the run injects faults} */
     public abstract boolean hasFaults();
+
+    /** Begins a watch if the exploration needs the stores of this run. The runner must add the result to the outcome. */
+    public Supplier<SeenStores> watchStores(StoreWatch watch) {
+        return StoreWatch.NONE.begin();
+    }
 
     /** {@return whether the run is to show a failure to the user, who then wants to see its output as it comes} */
     public boolean showsFind() {

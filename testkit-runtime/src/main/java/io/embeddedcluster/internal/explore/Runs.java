@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,7 @@ final class Runs {
 
     private final Runner own;
     private final List<CompletableFuture<Outcome>> openInOwnJvm = new ArrayList<>();
+    private final List<String> withoutCleanup = new CopyOnWriteArrayList<>();
     private long seed;
     private int count;
 
@@ -39,9 +42,22 @@ final class Runs {
         return seed;
     }
 
+    /** {@return a sentence for a test with foreign stores, if its cleanup has not come to its end in each run} */
+    Optional<String> remarkOnLeftData() {
+        return withoutCleanup.stream()
+                .findFirst()
+                .map(name -> "Check these stores: the cleanup of the test may not have finished in "
+                        + Summary.number(withoutCleanup.size(), "run") + ", first in " + name + ".");
+    }
+
     CompletableFuture<Outcome> begin(Runner runner, Run run) {
         count++;
-        return noted(runner, runner.begin(run, seed));
+        return noted(runner, runner.begin(run, seed).thenApply(outcome -> {
+            if (run.hasFaults() && outcome.mayHaveLeftData()) {
+                withoutCleanup.add(run.name());
+            }
+            return outcome;
+        }));
     }
 
     Outcome execute(Runner runner, Run run) {

@@ -21,9 +21,6 @@ public interface Workers {
     /** {@return a runner that gives each open run a worker, and prefers the worker whose run has ended last} */
     Runner runner(boolean skipsTime);
 
-    /** {@return whether a server in another process has answered one of the runs so far} */
-    boolean haveUsedOtherProcess();
-
     /** {@return a sentence that says why a worker could not skip time} */
     Optional<String> remark();
 

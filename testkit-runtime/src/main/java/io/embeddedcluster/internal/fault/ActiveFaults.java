@@ -113,6 +113,20 @@ public final class ActiveFaults {
         return complaints.isEmpty() ? Optional.empty() : Optional.of(new AssertionError(String.join("\n", complaints)));
     }
 
+    /** Ends each fault of {@link #demandFiring} that has fired, unless the thread of another test has injected it. Returns their number. */
+    int endFiredAtMoments() {
+        List<ActiveFault> fired;
+        synchronized (active) {
+            fired = active.stream()
+                    .filter(fault -> fault.explanation != null)
+                    .filter(fault -> fault.thread.equals(Thread.currentThread()) || !fault.thread.isAlive())
+                    .filter(fault -> fault.injected.timesFired() > 0)
+                    .toList();
+        }
+        fired.forEach(Fault::close);
+        return fired.size();
+    }
+
     /** Prints one line for each fault that has ended without firing, and for each chain without its last call. */
     public void reportEnded() {
         unfired.print(entry -> !(entry.subject() instanceof ActiveFault fault && fault.isInForce()));
@@ -160,6 +174,7 @@ public final class ActiveFaults {
         private final String description;
         private final InjectedFault injected;
         private final boolean isListed;
+        private final Thread thread = Thread.currentThread();
         /** Each function stops a wait that belongs to this fault, such as the wait for an event that would end the fault. */
         private final List<Runnable> waits = new CopyOnWriteArrayList<>();
 

@@ -2,6 +2,10 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.explore.SetUp;
+import io.embeddedcluster.internal.fault.BeforeCleanup;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -65,7 +69,26 @@ abstract class FailureReports
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        SetUp.hasFailed();
         throw withCluster(context, failure);
+    }
+
+    @Override
+    public void interceptAfterEachMethod(
+            Invocation<Void> cleanup, ReflectiveInvocationContext<Method> which, ExtensionContext context)
+            throws Throwable {
+        Stream<RunningCluster> declared = Stream.concat(
+                TestWorlds.declarations(context).stream().flatMap(declaration -> declaration.runningCluster().stream()),
+                TestWorlds.links(context).stream());
+        List<ClusterParts> members = Stream.concat(
+                        declared, RunningClusters.all().stream().map(RunningClusters.Member::cluster))
+                .map(ClusterParts::of)
+                .toList();
+        try {
+            BeforeCleanup.endFaultsAtMoments(members);
+        } finally {
+            cleanup.proceed();
+        }
     }
 
     @Override

@@ -47,7 +47,6 @@ final class JunitWorkers implements Workers {
     private final Set<WorkerJvm> busy = ConcurrentHashMap.newKeySet();
     private final AtomicReference<String> againstJumps = new AtomicReference<>("");
     private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
-    private volatile boolean haveUsedOtherProcess;
 
     JunitWorkers(ExtensionContext context, WorkerSettings settings, WorkerOrders.ExploredTest test) {
         this.context = context;
@@ -133,9 +132,6 @@ final class JunitWorkers implements Workers {
             Executed executed = (Executed) answer;
             againstJumps.compareAndSet("", executed.obstacle());
             unrestored.addAll(executed.unrestored());
-            if (executed.hasUsedOtherProcess()) {
-                haveUsedOtherProcess = true;
-            }
             if (executed.outcome().report().isPresent()) {
                 printOutput(order.run(), worker, List.of());
             }
@@ -171,11 +167,6 @@ final class JunitWorkers implements Workers {
             System.out.println(
                     "The last output of the worker in the run \"" + run.name() + "\":\n" + String.join("\n", lines));
         }
-    }
-
-    @Override
-    public boolean haveUsedOtherProcess() {
-        return haveUsedOtherProcess;
     }
 
     @Override

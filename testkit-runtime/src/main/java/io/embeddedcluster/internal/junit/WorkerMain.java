@@ -8,6 +8,8 @@ import io.embeddedcluster.internal.explore.QuietRun;
 import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.explore.SetUp;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.store.SeenStores;
+import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.worker.Leftovers;
 import io.embeddedcluster.internal.worker.ParentJvm;
 import io.embeddedcluster.internal.worker.SkippedTime;
@@ -22,6 +24,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -40,12 +43,14 @@ final class WorkerMain {
 
     private final ParentJvm parent = new ParentJvm();
     private final Leftovers leftovers = new Leftovers();
+    private final StoreWatch stores = StoreWatch.ofWorker();
     private final Properties ownProperties = (Properties) System.getProperties().clone();
     private final Map<String, Optional<String>> parameters = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor alarms =
             new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "embedded-cluster-alarm"));
     private Optional<WorkerOrders.ExploredTest> test = Optional.empty();
     private Optional<ScheduledFuture<?>> alarm = Optional.empty();
+    private Supplier<SeenStores> storesOfRun = StoreWatch.NONE.begin();
 
     /** The order that has no answer yet. */
     private Serializable order = new WorkerOrders.EndTest();
@@ -118,6 +123,7 @@ final class WorkerMain {
                 // Spring reads the seed before any extension can give it.
                 System.setProperty(ConfigurationParameters.WORLD_SEED, Long.toString(execute.seed()));
             }
+            storesOfRun = execute.run().watchStores(stores);
             Thread main = Thread.currentThread();
             alarm = Optional.of(alarms.schedule(
                     () -> parent.answer(new WorkerOrders.Hangs(List.of(main.getStackTrace()))),
@@ -164,9 +170,8 @@ final class WorkerMain {
             }
         }
         answer(new WorkerOrders.Executed(
-                outcome,
+                outcome.with(storesOfRun.get()),
                 SkippedTime.takeObstacle(),
-                SkippedTime.takeUseOfOtherProcess(),
                 leftovers.spoilWorker(),
                 RunData.takeUnrestored()));
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.worker;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -106,12 +107,24 @@ public final class SkippedTime {
         return call("takeObstacle").map(String.class::cast).orElse("");
     }
 
-    /** {@return whether a server in another process has answered since the last call} */
-    public static boolean takeUseOfOtherProcess() {
-        return call("takeUseOfOtherProcess").map(Boolean.class::cast).orElse(false);
+    /** {@return the servers in other processes that have answered since the last call} */
+    public static List<InetSocketAddress> takeOtherServers() {
+        return callForSet("takeOtherServers", InetSocketAddress.class);
     }
 
-    /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeUseOfOtherProcess}. */
+    /** {@return the paths of the files that have been open for both reading and writing since the last call} */
+    public static List<String> takeChangeableFiles() {
+        return callForSet("takeChangeableFiles", String.class);
+    }
+
+    private static <T> List<T> callForSet(String name, Class<T> type) {
+        return call(name).stream()
+                .flatMap(all -> ((Set<?>) all).stream())
+                .map(type::cast)
+                .toList();
+    }
+
+    /** Notes that no other JVM uses the server at this port, so that it does not count for {@link #takeOtherServers}. */
     public static void ownServer(int port) {
         call("ownServer", port);
     }

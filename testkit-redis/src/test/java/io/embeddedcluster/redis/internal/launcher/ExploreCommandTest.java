@@ -7,7 +7,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.io.RandomAccessFile;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URISyntaxException;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -258,6 +262,55 @@ class ExploreCommandTest {
     void failedCheckOfEffectsIsTheFailureOfTheCommand() throws Exception {
         assertThat(explore("INCR count", "reports", "--except", "close").output())
                 .contains("\n\"coat\" was shipped twice");
+    }
+
+    /** A test that keeps a connection to a server of its developer, and has a database in a file. */
+    static final class WithStores {
+        private WithStores() {}
+
+        public static void main(String[] arguments) throws IOException {
+            try (Socket server = new Socket("127.0.0.1", Integer.parseInt(arguments[0]));
+                    RandomAccessFile file = new RandomAccessFile(arguments[1], "rw")) {
+                file.write(server.getLocalPort());
+                Program.main(new String[] {"SADD cart coat", "retries"});
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            }
+        }
+    }
+
+    /** A server that only listens. */
+    static final class DevelopersServer {
+        private DevelopersServer() {}
+
+        public static void main(String[] arguments) throws IOException {
+            try (ServerSocket listener = new ServerSocket(0, 100, InetAddress.getByName("127.0.0.1"))) {
+                System.out.println(listener.getLocalPort());
+                System.in.readAllBytes();
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void storesOfACommandAreNamedBeforeTheFirstCaseAndKeepItsRunsApart() throws Exception {
+        Process server = new ProcessBuilder(java(DevelopersServer.class)).start();
+        try (BufferedReader output = server.inputReader()) {
+            String port = output.readLine();
+            Path file = folder.toRealPath().resolve("shop.db");
+
+            Result result = program(
+                    List.of("explore", "--single", "--seconds", "1", "--fail", "none", "--results", folder.toString()),
+                    java(WithStores.class, port, file.toString()));
+
+            assertThat(result.output())
+                    .doesNotContain("on trial")
+                    .containsSubsequence(
+                            "one at a time",
+                            "does not restore: the server 127.0.0.1:" + port + ", the file " + file + ".",
+                            "run 3, ");
+        } finally {
+            server.destroy();
+        }
     }
 
     @Test

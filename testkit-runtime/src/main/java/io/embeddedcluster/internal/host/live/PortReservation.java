@@ -28,11 +28,13 @@ public final class PortReservation implements AutoCloseable {
     private static final Map<InetSocketAddress, String> HOLDERS = new ConcurrentHashMap<>();
 
     private final PortGuard guard;
+    private final Runnable endOfOwning;
     /** Whether a listener of the node may still exist. Any other listener belongs to another program, and waiting for it is useless. */
     private boolean mayHaveOwnListener;
 
     private PortReservation(PortGuard guard) {
         this.guard = guard;
+        this.endOfOwning = OwnPorts.add(guard.address().getPort());
     }
 
     /** {@return whether nodes use only the socket behaviour that Linux, Windows and macOS share} */
@@ -142,6 +144,7 @@ public final class PortReservation implements AutoCloseable {
     @Override
     public void close() {
         HOLDERS.remove(address());
+        endOfOwning.run();
         try {
             guard.close();
         } catch (IOException e) {

@@ -135,7 +135,10 @@ public final class Relay implements AutoCloseable {
             throw new UncheckedIOException(problem(from, bound.cause()), new IOException(bound.cause()));
         }
         listener = bound.channel();
-        return HostPort.toString((InetSocketAddress) bound.channel().localAddress());
+        InetSocketAddress address = (InetSocketAddress) bound.channel().localAddress();
+        Runnable endOfOwning = OwnPorts.add(address.getPort());
+        bound.channel().closeFuture().addListener(closed -> endOfOwning.run());
+        return HostPort.toString(address);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.fault.SeededSchedule;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.TestWorlds;
@@ -85,6 +86,8 @@ record ChaosRun(
         } catch (Throwable failure) {
             failure.addSuppressed(new Note("To repeat the same faults: @ChaosTest(seed = " + schedule.seed() + "L)"));
             throw failure;
+        } finally {
+            BeforeCleanup.awaitPools(world.members(), Duration.ZERO);
         }
         whenPassed.accept(context, faultCount);
     }

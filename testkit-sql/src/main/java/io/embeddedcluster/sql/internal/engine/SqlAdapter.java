@@ -100,8 +100,20 @@ final class SqlAdapter extends SystemAdapter {
     public Optional<String> adviceOnData() {
         return Optional.of(
                         "The testkit has not created the database behind " + node.name()
-                                + ", and so does not restore it. Empty its tables at the beginning of the test, or use Sql.postgres, or a container with testkit-drop-in.")
+                                + ", and so does not restore it. For the same data in each run, use Sql.postgres, or a container with testkit-drop-in.")
                 .filter(any -> !engine.database().isFresh());
+    }
+
+    @Override
+    public Optional<String> unrestoredDatabase() {
+        return Optional.of(engine.url().direct())
+                .filter(any -> hasRealServer() && !engine.database().isFresh());
+    }
+
+    /** HikariCP has 500 ms. */
+    @Override
+    public Duration uncheckedTimeInPools() {
+        return Duration.ofMillis(550);
     }
 
     @Override
