@@ -46,7 +46,8 @@ class PgBouncerTest {
         for (boolean isInTransaction : List.of(false, true)) {
             Client old = new Client(db.jdbcUrl());
             db.faults().failOver();
-            assertThat(old.outcomes(ORDER)).containsExactly("PSQLException 25006 0");
+            assertThat(old.outcomes(ORDER, "select pg_is_in_recovery() from orders for update"))
+                    .containsOnly("PSQLException 25006 0");
             old.connection.setAutoCommit(!isInTransaction);
             assertThat(old.run("select pg_is_in_recovery()")).containsExactly("t");
             old.connection.abort(Runnable::run);

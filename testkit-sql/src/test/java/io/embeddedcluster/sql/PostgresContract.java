@@ -33,7 +33,9 @@ abstract class PostgresContract extends LinkContract {
         db.faults().failOver();
 
         assertThat(answersOf(old)).isEqualTo(answersOf(real)).contains("PSQLException 25006 0");
-        assertThat(orders()).isEmpty();
+        assertThat(connect(db.jdbcUrl() + "&targetServerType=primary").outcomes(ORDER))
+                .containsExactly("ok");
+        assertThat(orders()).containsExactly("coat");
     }
 
     private static List<String> answersOf(Client client) throws SQLException {

@@ -79,14 +79,16 @@ final class LinkedConnection extends Wrapper<Connection> {
         }
     }
 
-    /** {@return whether a transaction is open, and has changes} */
-    boolean hasWritten() throws SQLException {
-        if (target.isClosed() || target.getAutoCommit()) {
-            return false;
-        }
-        try (Statement statement = target.createStatement();
-                ResultSet id = statement.executeQuery("SELECT TRANSACTION_ID()")) {
+    /** {@return whether a transaction is open, and has changes} The question must not fail the call of the client, which can have shut H2 down. */
+    boolean hasWritten() {
+        try (Statement statement = target.createStatement()) {
+            if (target.getAutoCommit()) {
+                return false;
+            }
+            ResultSet id = statement.executeQuery("SELECT TRANSACTION_ID()");
             return id.next() && id.getString(1) != null;
+        } catch (SQLException isClosed) {
+            return false;
         }
     }
 

@@ -1,7 +1,6 @@
 package io.embeddedcluster.sql.internal.wire;
 
 import static io.embeddedcluster.sql.internal.wire.PostgresMessages.HEAD_BYTES;
-import static io.embeddedcluster.sql.internal.wire.PostgresMessages.OWN_NAME;
 import static io.embeddedcluster.sql.internal.wire.PostgresMessages.text;
 
 import io.embeddedcluster.sql.internal.text.DemotedText;
@@ -81,26 +80,31 @@ final class PostgresAdditions {
         return isDemoted && (!statement.has(Trait.IS_PASSIVE) || statement.has(Trait.ASKS_FOR_ROLE));
     }
 
-    /** The statement of the client must stay as it is, so its portal gets a changed copy. */
     private void addBind(ByteBuffer bind, PostgresRequests.Prepared prepared) {
         if (needsReadOnly(prepared.statement())) {
             addOwn(PostgresMessages.statement(READ_ONLY));
         }
-        if (prepared.definition().isEmpty()) {
+        String definition = prepared.definition();
+        int endOfText = Math.max(0, definition.indexOf('\0'));
+        String changed = DemotedText.of(definition.substring(0, endOfText), requests.scanner())
+                + definition.substring(endOfText);
+        if (changed.equals(definition)) {
             messages.add(bind);
-            return;
+        } else {
+            addBindOfCopy(bind, definition, changed);
         }
-        int endOfText = prepared.definition().indexOf('\0');
-        addOwn(List.of(PostgresMessages.of(
-                'P',
-                OWN_NAME + "\0" + DemotedText.of(prepared.definition().substring(0, endOfText), requests.scanner())
-                        + prepared.definition().substring(endOfText))));
+    }
+
+    /** The statement of the client must stay as it is, so its portal gets a copy. The copy has no name, because it would stay if the Bind failed. */
+    private void addBindOfCopy(ByteBuffer bind, String definition, String changed) {
         ByteBuffer body = bind.duplicate().position(HEAD_BYTES);
         String portal = text(body);
-        String unusedName = text(body);
-        messages.add(
-                PostgresMessages.of('B', portal + "\0" + OWN_NAME + "\0" + StandardCharsets.ISO_8859_1.decode(body)));
-        addOwn(List.of(PostgresMessages.closeOwn('S')));
+        String name = text(body);
+        addOwn(List.of(PostgresMessages.of('P', "\0" + changed)));
+        messages.add(PostgresMessages.of('B', portal + "\0\0" + StandardCharsets.ISO_8859_1.decode(body)));
+        if (name.isEmpty()) {
+            addOwn(List.of(PostgresMessages.of('P', "\0" + definition)));
+        }
     }
 
     /** A simple query is the last message of its request. */

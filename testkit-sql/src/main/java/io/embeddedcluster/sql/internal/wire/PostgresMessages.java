@@ -13,7 +13,7 @@ final class PostgresMessages {
     static final int HEAD_BYTES = 5;
 
     /** The name of the link's statement and portal. */
-    static final String OWN_NAME = "embedded_cluster";
+    private static final String OWN_NAME = "embedded_cluster";
 
     private PostgresMessages() {}
 
@@ -78,7 +78,7 @@ final class PostgresMessages {
     }
 
     /** @param kind {@code S} for the statement, or {@code P} for the portal */
-    static ByteBuffer closeOwn(char kind) {
+    private static ByteBuffer closeOwn(char kind) {
         return of('C', kind + OWN_NAME + "\0");
     }
 
