@@ -38,6 +38,7 @@
   <modules>
     <module>build-support/testkit-codegen</module>
     <module>testkit-agent</module>
+    <module>testkit-libraries</module>
     <module>testkit-runtime</module>
     <module>testkit-core</module>
   </modules>
@@ -102,6 +103,8 @@
 
     <!-- The classes that the jar contains and the tests run. A module with the build step "link" names the result of this step. -->
     <published.classes>${project.build.outputDirectory}</published.classes>
+    <!-- The libraries that testkit-libraries has under other names. The build step "link" makes a module use these names. -->
+    <private.packages>io.netty,com.google.gson,com.google.re2j</private.packages>
 
     <!-- classfile: ZooKeeper's jar names annotations that it does not bring. -->
     <compiler.lint>-Xlint:all,-processing,-requires-automatic,-exports,-classfile</compiler.lint>
@@ -115,7 +118,7 @@
     <!-- The profiles "lint" and "release" name a phase. -->
     <javadoc.phase>none</javadoc.phase>
 
-    <!-- Switched off where the tests run against a newer Netty or JUnit, whose deprecations are not ours to mend. -->
+    <!-- Switched off where the tests run against a newer JUnit, whose deprecations are not ours to mend. -->
     <build.failOnWarning>true</build.failOnWarning>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- These tests take long, or need more than a JDK. CONTRIBUTING.md says which stage of .ci/run has them. -->
@@ -141,6 +144,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-libraries</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.embeddedcluster</groupId>
@@ -262,6 +270,7 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>
@@ -425,6 +434,13 @@
               <configuration>
                 <outputFile>${project.build.directory}/${standalone.jar}</outputFile>
                 <createDependencyReducedPom>false</createDependencyReducedPom>
+                <artifactSet>
+                  <!-- The program has testkit-libraries instead. -->
+                  <excludes>
+                    <exclude>io.netty:*</exclude>
+                    <exclude>com.google.*:*</exclude>
+                  </excludes>
+                </artifactSet>
                 <filters>
                   <filter>
                     <artifact>*:*</artifact>
@@ -446,9 +462,6 @@
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
                     <projectName>Embedded Cluster Testkit</projectName>
                     <addHeader>false</addHeader>
-                  </transformer>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                    <resource>META-INF/io.netty.versions.properties</resource>
                   </transformer>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                     <resource>simplelogger.properties</resource>
@@ -495,7 +508,7 @@
           <version>3.6.3</version>
           <executions>
             <execution>
-              <!-- For the modules whose code runs while a cluster starts: see LinkClasses. -->
+              <!-- For the modules whose code runs while a cluster starts, or uses a private library: see LinkClasses. -->
               <id>link</id>
               <phase>process-classes</phase>
               <goals>
@@ -511,6 +524,7 @@
                 <arguments>
                   <argument>${project.build.outputDirectory}</argument>
                   <argument>${project.build.directory}/linked-classes</argument>
+                  <argument>${private.packages}</argument>
                 </arguments>
               </configuration>
             </execution>
@@ -1000,7 +1014,6 @@
         <spring.activemq.client>activemq-client-jakarta</spring.activemq.client>
         <spring.activemq.version>5.18.6</spring.activemq.version>
         <spring.kafka.client.version>3.3.2</spring.kafka.client.version>
-        <gson.version>2.9.1</gson.version>
       </properties>
     </profile>
     <profile>

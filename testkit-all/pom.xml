@@ -46,31 +46,37 @@
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-zeromq</artifactId>
     </dependency>
-    <!-- What these modules leave to the user. -->
+    <!-- What these modules leave to the user. Only the program has them. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>luajava</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51-platform</artifactId>
       <classifier>natives-desktop</classifier>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -21,6 +21,11 @@
     <dependencies>
       <dependency>
         <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-libraries</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <published.classes>${project.build.directory}/linked-classes</published.classes>
     <kafka.client.version>${spring.kafka.client.version}</kafka.client.version>
     <testcontainers.version>1.21.4</testcontainers.version>
     <!-- Since 2.0, the names of the modules begin with "testcontainers-". -->
@@ -33,6 +34,16 @@
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-rabbitmq</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Its native code knows the names of its classes, so it cannot be relocated. -->
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51</artifactId>
@@ -243,6 +254,10 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -18,6 +18,8 @@
     <module.name>io.embeddedcluster.jms</module.name>
     <standalone.jar>testkit-jms-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.jms.internal.launcher.Main</standalone.main>
+    <!-- In this module, Netty is the Netty of Artemis. -->
+    <private.packages>com.google.gson,com.google.re2j</private.packages>
   </properties>
 
   <dependencies>
@@ -40,6 +42,12 @@
       <groupId>javax.jms</groupId>
       <artifactId>javax.jms-api</artifactId>
       <version>2.0.1</version>
+      <optional>true</optional>
+    </dependency>
+    <!-- For the adapters, and for the stand-alone program. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
       <optional>true</optional>
     </dependency>
     <!-- Only to compile the adapters, which run in the class loader of their broker. -->
@@ -129,10 +137,8 @@
           <artifactSet>
             <includes>
               <include>io.embeddedcluster:*</include>
-              <include>io.netty:*</include>
               <include>org.slf4j:*</include>
               <include>info.picocli:*</include>
-              <include>com.google.code.gson:*</include>
             </includes>
           </artifactSet>
         </configuration>

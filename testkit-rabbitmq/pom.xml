@@ -21,6 +21,11 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The user's own client, in the user's version. -->
     <dependency>
       <groupId>com.rabbitmq</groupId>
@@ -47,10 +52,8 @@
           <artifactSet>
             <includes>
               <include>io.embeddedcluster:*</include>
-              <include>io.netty:*</include>
               <include>org.slf4j:*</include>
               <include>info.picocli:*</include>
-              <include>com.google.code.gson:*</include>
             </includes>
           </artifactSet>
         </configuration>

@@ -81,10 +81,8 @@
           <artifactSet>
             <includes>
               <include>io.embeddedcluster:*</include>
-              <include>io.netty:*</include>
               <include>org.slf4j:*</include>
               <include>info.picocli:*</include>
-              <include>com.google.code.gson:*</include>
               <include>party.iroiro.luajava:*</include>
               <include>com.badlogicgames.jnigen:*</include>
             </includes>

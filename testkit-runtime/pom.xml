@@ -18,27 +18,29 @@
   </properties>
 
   <dependencies>
-    <!-- netty-common and netty-buffer come through these two. If they stood here, Maven would mix our version of them with the
-         netty-transport of a client such as amqp-client. -->
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-libraries</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- The user's own, if the user has it: see Log. -->
     <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <optional>true</optional>
     </dependency>
     <!-- For the general half of the JUnit extension. The user's project brings its own version. -->
     <dependency>

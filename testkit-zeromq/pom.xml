@@ -38,10 +38,8 @@
           <artifactSet>
             <includes>
               <include>io.embeddedcluster:*</include>
-              <include>io.netty:*</include>
               <include>org.slf4j:*</include>
               <include>info.picocli:*</include>
-              <include>com.google.code.gson:*</include>
             </includes>
           </artifactSet>
         </configuration>

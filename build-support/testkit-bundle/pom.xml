@@ -22,6 +22,9 @@
   <build>
     <resources>
       <resource>
+        <directory>${project.basedir}/src/main/resources</directory>
+      </resource>
+      <resource>
         <directory>${bundle.resources}</directory>
       </resource>
       <resource>

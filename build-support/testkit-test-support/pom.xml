@@ -16,6 +16,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-runtime</artifactId>
     </dependency>

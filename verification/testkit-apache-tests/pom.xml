@@ -21,6 +21,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-core</artifactId>
     </dependency>

@@ -25,14 +25,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("versions")
 class ClassLoaderTest {
 
-    /**
-     * The JDK keeps some classes in soft references, which this JVM clears at once. By default, Netty 4.2 registers classes with the JDK's
-     * flight recorder, which keeps them for ever. An option turns this off.
-     */
+    /** The JDK keeps some classes in soft references, which this JVM clears at once. */
     @Test
     void aClosedClusterLeavesItsClassesToTheGarbageCollector() throws Exception {
-        assertThat(OtherJvm.run(
-                        UseAndForget.class, List.of(), "-XX:SoftRefLRUPolicyMSPerMB=0", "-Dio.netty.jfr.enabled=false"))
+        assertThat(OtherJvm.run(UseAndForget.class, List.of(), "-XX:SoftRefLRUPolicyMSPerMB=0"))
                 .endsWith("classes are unloaded, threads that are left: []" + System.lineSeparator());
     }
 

@@ -27,7 +27,7 @@ class ArchitectureTest extends ModuleRules {
     }
 
     @Override
-    protected DescribedPredicate<JavaClass> haveTheirOwnNetty() {
+    protected DescribedPredicate<JavaClass> runInAForeignServer() {
         return resideInAnyPackage(IN_THE_LOADER);
     }
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.Cluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,8 +77,14 @@ class ModulePathTest {
 
     /** The libraries that the testkit and JUnit need. The modules of the testkit become jars in this test. */
     private static final Pattern JARS = Pattern.compile(
-            "(testkit-(runtime|core|junit5)|netty|slf4j-api|gson|re2j|jspecify|junit-jupiter|junit-platform-(commons|engine|launcher)"
+            "(testkit-(libraries|runtime|core|junit5)|junit-jupiter|junit-platform-(commons|engine|launcher)"
                     + "|opentest4j|apiguardian).*\\.jar");
+
+    /** Before the phase "package", and in an IDE, the class path has the compiler's classes, which use the libraries under their own names. */
+    private static final boolean IS_RELOCATED =
+            Cluster.class.getResource("Cluster.class").getProtocol().equals("jar");
+
+    private static final Pattern ORIGINALS = Pattern.compile("(netty|gson|re2j).*\\.jar");
 
     @TempDir
     private Path directory;
@@ -99,7 +106,9 @@ class ModulePathTest {
     void testInAModuleHasACluster() throws Exception {
         Path modules = Files.createDirectory(directory.resolve("modules"));
         for (Path entry : classPath()) {
-            if (JARS.matcher(entry.getFileName().toString()).matches()) {
+            String name = entry.getFileName().toString();
+            if (JARS.matcher(name).matches()
+                    || (!IS_RELOCATED && ORIGINALS.matcher(name).matches())) {
                 Files.copy(entry, modules.resolve(entry.getFileName()));
             }
         }
@@ -114,7 +123,7 @@ class ModulePathTest {
                         "--module-path",
                         modules.toString(),
                         "--add-modules",
-                        "org.junit.jupiter.engine,org.slf4j,com.google.gson,io.netty.handler",
+                        "org.junit.jupiter.engine" + (IS_RELOCATED ? "" : ",com.google.gson"),
                         "--module",
                         "app/app.Main")
                 .redirectErrorStream(true)

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.definitions.Accounts;
@@ -28,13 +29,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The settings of a cluster, which {@link #start()} starts. {@link RabbitCluster#builder()} makes a builder. Threading: one thread. */
 public final class RabbitClusterBuilder {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RabbitClusterBuilder.class);
+    private static final Log LOG = Log.of(RabbitClusterBuilder.class);
     private static final int MOST_PORT = 65_535;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
 

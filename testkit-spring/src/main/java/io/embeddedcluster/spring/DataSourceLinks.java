@@ -3,6 +3,7 @@ package io.embeddedcluster.spring;
 import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.Database;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -79,7 +79,7 @@ final class DataSourceLinks implements BeanPostProcessor {
         } else if (isInMemory
                 ? !settings.canChangeDriver()
                 : server(url).filter(DatabaseUrl::isLocal).isEmpty()) {
-            LoggerFactory.getLogger(DataSourceLinks.class)
+            Log.of(DataSourceLinks.class)
                     .warn(
                             "The bean {} gets no link to its database (expected: a pool for H2 in memory, or PostgreSQL, MySQL or MariaDB on this machine)",
                             beanName);
@@ -101,7 +101,7 @@ final class DataSourceLinks implements BeanPostProcessor {
                     beanName + ".container",
                     DriverManager.getConnection(settings.url(), settings.user(), settings.password()));
         } catch (SQLException refusal) {
-            LoggerFactory.getLogger(DataSourceLinks.class)
+            Log.of(DataSourceLinks.class)
                     .warn(
                             "The database of the bean {} can lose its data after a fault (expected: TC_DAEMON=true in its URL)",
                             beanName,

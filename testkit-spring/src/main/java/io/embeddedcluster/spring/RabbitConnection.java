@@ -3,7 +3,6 @@ package io.embeddedcluster.spring;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
@@ -82,7 +81,7 @@ record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitClus
                                 JsonParser.parseString(text).getAsJsonObject().get(list))
                         .filter(JsonElement::isJsonArray)
                         .stream()
-                        .flatMap(JsonTrees::elements)
+                        .flatMap(array -> array.getAsJsonArray().asList().stream())
                         .anyMatch(entry -> entry.getAsJsonObject()
                                 .get("name")
                                 .getAsString()

@@ -3,14 +3,13 @@ package io.embeddedcluster.codegen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
@@ -19,6 +18,7 @@ import org.objectweb.asm.tree.MethodNode;
 /**
  * Copies the classes of a module, and links their lambdas and the {@code equals} and {@code hashCode} of their records. Otherwise each new
  * JVM generates this code at its first use, which takes a seventh of the time until a cluster serves its first request.
+ * The copies use the private libraries under the names of the {@link Relocation}.
  */
 public final class LinkClasses {
 
@@ -32,16 +32,18 @@ public final class LinkClasses {
     /**
      * Runs the build step.
      *
-     * @param arguments the folder with the compiler's classes and the resources, and the folder for the result
+     * @param arguments the folder with the compiler's classes and the resources, the folder for the result, and the packages of the
+     *     private libraries
      */
     public static void main(String[] arguments) throws IOException {
         Path compiled = Path.of(arguments[0]);
         Path linked = Path.of(arguments[1]);
         Map<Path, byte[]> result = new TreeMap<>();
+        Relocation relocation = new Relocation(arguments[2]);
         LinkClasses step = new LinkClasses();
-        for (Path file : filesIn(compiled)) {
+        for (Path file : OutputFolder.filesIn(compiled)) {
             if (file.toString().endsWith(SUFFIX)) {
-                step.read(file);
+                step.read(file, relocation);
             } else {
                 result.put(linked.resolve(compiled.relativize(file)), Files.readAllBytes(file));
             }
@@ -52,18 +54,12 @@ public final class LinkClasses {
             type.accept(writer);
             result.put(linked.resolve(type.name + SUFFIX), writer.toByteArray());
         }
-        update(linked, result);
+        OutputFolder.update(linked, result);
     }
 
-    private static List<Path> filesIn(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(Files::isRegularFile).toList();
-        }
-    }
-
-    private void read(Path file) throws IOException {
+    private void read(Path file, Relocation relocation) throws IOException {
         ClassNode type = new ClassNode();
-        new ClassReader(Files.readAllBytes(file)).accept(type, 0);
+        new ClassReader(Files.readAllBytes(file)).accept(new ClassRemapper(type, relocation), 0);
         classes.put(type.name, type);
     }
 
@@ -87,20 +83,5 @@ public final class LinkClasses {
         return type.nestHostClass == null
                 ? type
                 : Objects.requireNonNull(classes.get(type.nestHostClass), type.nestHostClass);
-    }
-
-    /** Leaves unchanged files alone. Otherwise Maven would pack the jar again, and compile the modules that use it. */
-    private static void update(Path folder, Map<Path, byte[]> contents) throws IOException {
-        for (Path file : filesIn(Files.createDirectories(folder))) {
-            if (!Arrays.equals(Files.readAllBytes(file), contents.get(file))) {
-                Files.delete(file);
-            }
-        }
-        for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
-            if (Files.notExists(file.getKey())) {
-                Files.createDirectories(file.getKey().getParent());
-                Files.write(file.getKey(), file.getValue());
-            }
-        }
     }
 }

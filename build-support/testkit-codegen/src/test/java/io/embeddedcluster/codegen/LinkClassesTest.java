@@ -90,7 +90,7 @@ class LinkClassesTest {
     }
 
     private void link() throws IOException {
-        LinkClasses.main(new String[] {compiled.toString(), linked.toString()});
+        LinkClasses.main(new String[] {compiled.toString(), linked.toString(), "io.netty"});
     }
 
     private static List<String> dynamicCalls(Path classes) throws IOException {

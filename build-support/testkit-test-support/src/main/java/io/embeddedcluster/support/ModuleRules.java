@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -28,6 +29,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.journal.Log;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -68,6 +70,8 @@ public abstract class ModuleRules {
     private static final String ROOT = "io.embeddedcluster";
     private static final int LONGEST_FILE_LINES = 500;
     private static final int MOST_FILES_OF_A_PACKAGE = 50;
+    private static final DescribedPredicate<JavaClass> PRIVATE_LIBRARIES =
+            resideInAnyPackage("..io.netty..", "..com.google.gson..", "..com.google.re2j..");
     private static final Pattern RECORDED_KIND =
             Pattern.compile("record(?:ByTest)?\\(\\s*(?:[\\w.()\"]+,\\s*)?\"(?!cluster\")([a-z-]+)\",");
 
@@ -103,8 +107,8 @@ public abstract class ModuleRules {
         return DescribedPredicate.alwaysFalse();
     }
 
-    /** {@return the classes that run in the class loader of a foreign server, which has a Netty of its own} */
-    protected DescribedPredicate<JavaClass> haveTheirOwnNetty() {
+    /** {@return the classes that run in the class loader of a foreign server, which has its own Netty and SLF4J} */
+    protected DescribedPredicate<JavaClass> runInAForeignServer() {
         return DescribedPredicate.alwaysFalse();
     }
 
@@ -128,14 +132,28 @@ public abstract class ModuleRules {
         assertThat(code).isNotEmpty();
     }
 
-    /** Spring Boot 3.0 chooses Gson 2.9 for a project. */
+    /** The build gives a module the other modules before or after the relocation, so the names of these types differ between two builds. */
     @Test
-    final void noClassNeedsANewerGson() {
+    final void noTypeOfAPrivateLibraryPassesBetweenModules() {
         assertThat(code.stream()
-                        .flatMap(each -> each.getAccessesFromSelf().stream())
-                        .map(access -> access.getTarget().getFullName()))
-                .noneMatch(name -> name.matches(
-                        "com\\.google\\.gson\\.(JsonArray\\.asList|JsonObject\\.(asMap|isEmpty)|.*Strictness).*"));
+                        .flatMap(each -> each.getCodeUnitAccessesFromSelf().stream())
+                        .filter(call -> call.getTargetOwner().getName().startsWith(ROOT)
+                                && !code.contain(call.getTargetOwner().getName()))
+                        .filter(call -> Stream.concat(
+                                        call.getTarget().getRawParameterTypes().stream(),
+                                        Stream.of(call.getTarget().getRawReturnType()))
+                                .anyMatch(PRIVATE_LIBRARIES))
+                        .map(JavaAccess::getDescription))
+                .isEmpty();
+    }
+
+    @Test
+    final void noClassNeedsSlf4j() {
+        noClasses()
+                .that(areNot(Log.class).and(DescribedPredicate.not(runInAForeignServer())))
+                .should(dependOnClassesThat(resideInAPackage("org.slf4j..")))
+                .because("the user's class path may lack it, which Log knows")
+                .check(code);
     }
 
     /** A node asks its rules, and a planted bug replaces the rules. */
@@ -250,7 +268,7 @@ public abstract class ModuleRules {
 
     /** The Javadoc of a public class leaves out what the class inherits from an internal class. */
     @Test
-    final void userSeesNeitherNettyNorInternals() {
+    final void userSeesNeitherPrivateLibrariesNorInternals() {
         DescribedPredicate<JavaClass> internal = resideInAPackage("..internal..");
         members()
                 .that()
@@ -357,21 +375,21 @@ public abstract class ModuleRules {
     final void nettyStaysInTheLiveHost() {
         noClasses()
                 .that(DescribedPredicate.not(resideInAPackage("io.embeddedcluster.internal.host.live..")
-                        .or(haveTheirOwnNetty())))
+                        .or(runInAForeignServer())))
                 .should(dependOnClassesThat(resideInAPackage("io.netty..")))
                 .allowEmptyShould(true)
                 .check(code());
     }
 
     private static ArchCondition<JavaMember> showOnlyWhatIsPublic() {
-        return new ArchCondition<>("show neither Netty nor internal types") {
+        return new ArchCondition<>("show neither private libraries nor internal types") {
             @Override
             public void check(JavaMember member, ConditionEvents events) {
                 boolean seen = member.getModifiers().contains(JavaModifier.PUBLIC)
                         || member.getModifiers().contains(JavaModifier.PROTECTED);
                 if (seen) {
                     typesOf(member)
-                            .filter(shown -> shown.getPackageName().startsWith("io.netty")
+                            .filter(shown -> PRIVATE_LIBRARIES.test(shown)
                                     || shown.getPackageName().matches("io\\.embeddedcluster.*\\.internal(\\..*)?"))
                             .forEach(shown -> events.add(SimpleConditionEvent.violated(
                                     member, member.getFullName() + " shows " + shown.getFullName())));

@@ -6,7 +6,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.internal.config.SavedText;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.moment.ArmedFault;
@@ -205,7 +204,7 @@ public final class SummaryFile {
     }
 
     private static Stream<JsonElement> elements(JsonObject json, String name) {
-        return JsonTrees.elements(field(json, name));
+        return field(json, name).getAsJsonArray().asList().stream();
     }
 
     private static JsonElement field(JsonObject json, String name) {

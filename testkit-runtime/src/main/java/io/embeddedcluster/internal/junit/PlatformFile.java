@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.junit;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.PropertiesFile;
 import io.embeddedcluster.internal.config.SettingNames;
+import io.embeddedcluster.internal.journal.Log;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +17,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code junit-platform.properties}. The testkit reads this file itself, because JUnit does not list its names, reads it as
@@ -87,7 +87,7 @@ public record PlatformFile(Map<String, String> values, Properties ofJunit) {
     private void warnOfLostParameters(URL file) {
         for (String name : values.keySet()) {
             if (name.startsWith("junit.") && !ofJunit.containsKey(name) && LOST.add(name)) {
-                LoggerFactory.getLogger(PlatformFile.class)
+                Log.of(PlatformFile.class)
                         .warn("JUnit ignores {}, because {} begins with a byte order mark", name, file);
             }
         }

@@ -4,13 +4,12 @@ import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.internal.host.live.Relay.RelayToxic;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.embeddedcluster.internal.journal.Log;
 
 /** A proxy from a port of this JVM to any address. */
 final class RelayRoute implements Route {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(RelayRoute.class);
+    private static final Log LOGGER = Log.of(RelayRoute.class);
 
     private final RandomStreams randoms;
     private final Relay relay = new Relay(defect -> LOGGER.error("a defect of the testkit", defect));

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.judge.check.AcknowledgementLedger;
 import io.embeddedcluster.internal.judge.check.ZxidLedger;
 import io.embeddedcluster.internal.judge.recording.QuorumRecorder;
@@ -35,8 +36,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Brokers on an ensemble of quorum nodes. Starts them as a plan says, and keeps them until the cluster is closed.
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EmbeddedNodes {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(EmbeddedNodes.class);
+    private static final Log LOGGER = Log.of(EmbeddedNodes.class);
 
     /** The share of the heap that the records of all brokers may take. The test and requests in flight need the rest. */
     private static final double SHARE_OF_HEAP = 0.5;

@@ -4,11 +4,10 @@ import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.live.FabricLinks;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.time.Duration;
 import java.util.Collection;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Links that log a warning if a test adds a latency that can end the ZooKeeper sessions of the brokers. Sessions are short here, because
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LatencyWarningLinks extends FabricLinks {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(LatencyWarningLinks.class);
+    private static final Log LOGGER = Log.of(LatencyWarningLinks.class);
 
     /** A ping with its answer, or a new connection, takes at most this many latencies. */
     private static final int LATENCIES_IN_SESSION = 4;

@@ -4,7 +4,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.embeddedcluster.dropin.internal.image.DatabaseImage;
 import io.embeddedcluster.dropin.internal.image.ImageName;
-import io.embeddedcluster.internal.config.JsonTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,14 +39,13 @@ record ContainerSpec(JsonObject json) {
 
     private List<String> texts(String... path) {
         return at(path).stream()
-                .flatMap(JsonTrees::elements)
+                .flatMap(array -> array.getAsJsonArray().asList().stream())
                 .map(JsonElement::getAsString)
                 .toList();
     }
 
     private Map<String, JsonElement> members(String... path) {
-        return at(path).map(object -> JsonTrees.members(object.getAsJsonObject()))
-                .orElse(Map.of());
+        return at(path).map(object -> object.getAsJsonObject().asMap()).orElse(Map.of());
     }
 
     List<String> command() {
@@ -89,7 +87,7 @@ record ContainerSpec(JsonObject json) {
         return !members("Labels").containsKey("org.testcontainers.hash")
                 && Stream.of("Mounts", "VolumesFrom")
                         .flatMap(name -> at("HostConfig", name).stream())
-                        .flatMap(JsonTrees::elements)
+                        .flatMap(array -> array.getAsJsonArray().asList().stream())
                         .findAny()
                         .isEmpty()
                 && texts("HostConfig", "Binds").stream()

@@ -12,7 +12,6 @@ import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.dropin.internal.served.UrlDatabases;
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Response;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -182,7 +181,7 @@ final class DockerApi implements DockerHttpClient {
             case "POST /exec" -> {
                 return beginExec(
                         container,
-                        JsonTrees.elements(call.json().getAsJsonArray("Cmd"))
+                        call.json().getAsJsonArray("Cmd").asList().stream()
                                 .map(JsonElement::getAsString)
                                 .toList());
             }

@@ -7,7 +7,6 @@ import com.google.gson.JsonObject;
 import io.embeddedcluster.dropin.internal.image.DatabaseImage;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
@@ -65,7 +64,7 @@ final class LinkedContainers {
     private void showLink(String id, ContainerSpec spec, JsonObject inspection) {
         DatabaseImage kind = DatabaseImage.of(spec.image()).orElseThrow();
         ContainerSpec.at(inspection, "NetworkSettings", "Ports", kind.port() + "/tcp").stream()
-                .flatMap(JsonTrees::elements)
+                .flatMap(array -> array.getAsJsonArray().asList().stream())
                 .map(JsonElement::getAsJsonObject)
                 .forEach(binding -> {
                     Login admin = kind.admin(

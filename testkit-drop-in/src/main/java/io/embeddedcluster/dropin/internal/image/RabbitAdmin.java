@@ -3,7 +3,6 @@ package io.embeddedcluster.dropin.internal.image;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import java.io.IOException;
@@ -43,7 +42,8 @@ final class RabbitAdmin {
                     + " (expected: a declaration of one of " + new TreeSet<>(KINDS.keySet()) + ")");
         }
         JsonObject definitions = JsonParser.parseString(defaults).getAsJsonObject();
-        JsonObject entry = JsonTrees.members(definitions)
+        JsonObject entry = definitions
+                .asMap()
                 .values()
                 .iterator()
                 .next()

@@ -2,14 +2,14 @@ package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.Relay;
+import io.embeddedcluster.internal.journal.Log;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 
 /** A port of 127.0.0.1 that leads to a server, as a published port of a container does. Without a server, it closes each connection at once. */
 public final class ForwardedPort implements AutoCloseable {
     private final Relay relay =
-            new Relay(defect -> LoggerFactory.getLogger(ForwardedPort.class).error("a defect of the testkit", defect));
+            new Relay(defect -> Log.of(ForwardedPort.class).error("a defect of the testkit", defect));
     private final String address;
     private boolean isOpen = true;
 

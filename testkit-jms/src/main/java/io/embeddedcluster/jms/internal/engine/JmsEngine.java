@@ -25,6 +25,7 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.host.live.Preloader;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.jms.internal.bridge.Broker;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
@@ -51,15 +52,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs real JMS brokers in this JVM, each behind a node of the testkit. Threading: any thread but an event loop. */
 public final class JmsEngine extends LiveEngine {
     /** The broker creates this queue only for its first dead letter. */
     private static final String DEAD_LETTERS_OF_CLASSIC = "ActiveMQ.DLQ";
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(JmsEngine.class);
+    private static final Log LOGGER = Log.of(JmsEngine.class);
     private static final Preloader EVENT_LOOP = Preloader.ofEventLoop();
 
     /** How often the wait for the first broker looks for a defect. A look in each millisecond would slow the broker's start down. */

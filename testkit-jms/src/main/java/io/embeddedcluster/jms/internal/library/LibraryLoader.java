@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms.internal.library;
 
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.jms.internal.bridge.Broker;
 import io.embeddedcluster.jms.internal.bridge.BrokerListener;
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
@@ -23,8 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Defines the classes of a library and of its adapter. They see only the JDK and the bridge, and never the user's client.
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LibraryLoader extends ClassLoader implements LibraryLog {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger("io.embeddedcluster.jms.broker");
+    private static final Log LOGGER = Log.named("io.embeddedcluster.jms.broker");
     private static final String INTERNAL = "io.embeddedcluster.jms.internal.";
     private static final String LOG_SERVICE = "META-INF/services/org.slf4j.spi.SLF4JServiceProvider";
     private static final String CONNECTOR = "org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnector";
@@ -178,9 +177,9 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
     @Override
     public void write(boolean isDetail, String line, Optional<Throwable> cause) {
         if (isDetail) {
-            LOGGER.trace(line, cause.orElse(null));
+            LOGGER.trace("{}", line, cause.orElse(null));
         } else {
-            LOGGER.debug(line, cause.orElse(null));
+            LOGGER.debug("{}", line, cause.orElse(null));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.embeddedcluster.rabbitmq.internal.definitions;
 
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.rabbitmq.internal.topology.Change;
 import io.embeddedcluster.rabbitmq.internal.topology.Permission;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueKind;
@@ -115,7 +114,7 @@ public final class Accounts {
                     "RabbitMQ ignores " + QUEUE_TYPE + " in this place (expected: inside of metadata)");
         }
         Fields merged = new Fields(fields.json().deepCopy());
-        JsonTrees.members(inner.json()).forEach(merged.json()::add);
+        inner.json().asMap().forEach(merged.json()::add);
         return inner.flag(PROTECTED, false)
                 ? metadata(merged).with(PROTECTED, new FieldValue.Flag(true))
                 : metadata(merged);

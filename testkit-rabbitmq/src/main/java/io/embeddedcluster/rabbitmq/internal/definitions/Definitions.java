@@ -1,7 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.definitions;
 
 import com.google.gson.JsonArray;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.rabbitmq.internal.channel.Broker;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.topology.Change;
@@ -85,7 +84,7 @@ public final class Definitions {
 
     /** The other fields of a file only describe it. */
     private static void requireNoOtherLists(Fields file, List<String> known) {
-        JsonTrees.members(file.json()).forEach((name, value) -> {
+        file.json().asMap().forEach((name, value) -> {
             if (value instanceof JsonArray list && !list.isEmpty() && !known.contains(name)) {
                 throw new InvalidInputException(
                         "RabbitMQ does not import the list " + name + " (expected: " + String.join(", ", known) + ")");

@@ -8,7 +8,6 @@ import com.google.gson.JsonPrimitive;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
@@ -142,8 +141,8 @@ public record Fields(JsonObject json) {
     /** {@return the objects of a list; empty if it is missing} */
     List<Fields> objects(String name) {
         if (get(name).orElseGet(JsonArray::new) instanceof JsonArray array
-                && JsonTrees.elements(array).allMatch(JsonElement::isJsonObject)) {
-            return JsonTrees.elements(array)
+                && array.asList().stream().allMatch(JsonElement::isJsonObject)) {
+            return array.asList().stream()
                     .map(each -> new Fields(each.getAsJsonObject()))
                     .toList();
         }
@@ -157,8 +156,8 @@ public record Fields(JsonObject json) {
                     .map(String::strip)
                     .filter(word -> !word.isEmpty())
                     .toList();
-        } else if (JsonTrees.elements(array).allMatch(JsonElement::isJsonPrimitive)) {
-            return JsonTrees.elements(array).map(JsonElement::getAsString).toList();
+        } else if (array.asList().stream().allMatch(JsonElement::isJsonPrimitive)) {
+            return array.asList().stream().map(JsonElement::getAsString).toList();
         }
         throw wrong(name, "a list of strings");
     }

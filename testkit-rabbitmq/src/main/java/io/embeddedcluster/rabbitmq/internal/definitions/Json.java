@@ -4,7 +4,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
@@ -88,11 +87,10 @@ public final class Json {
                     "a value is nested too deeply (expected: at most " + MOST_LEVELS + " levels)");
         } else if (json instanceof JsonObject object) {
             Map<String, FieldValue> fields = new LinkedHashMap<>();
-            JsonTrees.members(object)
-                    .forEach((name, value) -> fields.put(requireShort("a key", name), toField(value, level + 1)));
+            object.asMap().forEach((name, value) -> fields.put(requireShort("a key", name), toField(value, level + 1)));
             return new Table(fields);
         } else if (json instanceof JsonArray array) {
-            return new FieldValue.Array(JsonTrees.elements(array)
+            return new FieldValue.Array(array.asList().stream()
                     .map(value -> toField(value, level + 1))
                     .toList());
         } else if (json instanceof JsonPrimitive primitive) {

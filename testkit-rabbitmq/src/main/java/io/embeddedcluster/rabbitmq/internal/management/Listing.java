@@ -4,7 +4,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.rabbitmq.internal.definitions.Accounts;
 import io.embeddedcluster.rabbitmq.internal.definitions.Json;
 import java.util.Comparator;
@@ -119,13 +118,13 @@ record Listing(Map<String, String> query) {
     private static JsonElement select(JsonElement whole, List<String> fields) {
         if (whole instanceof JsonArray array) {
             return Json.of(
-                    JsonTrees.elements(array).map(each -> select(each, fields)).toList());
+                    array.asList().stream().map(each -> select(each, fields)).toList());
         }
         if (!(whole instanceof JsonObject object)) {
             return whole;
         }
         JsonObject selected = new JsonObject();
-        JsonTrees.members(object).forEach((name, value) -> {
+        object.asMap().forEach((name, value) -> {
             List<String> inner = fields.stream()
                     .filter(field -> field.startsWith(name + "."))
                     .map(field -> field.substring(name.length() + 1))

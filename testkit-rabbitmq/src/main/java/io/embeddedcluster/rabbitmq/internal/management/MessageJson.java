@@ -1,7 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.management;
 
 import com.google.gson.JsonObject;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.rabbitmq.internal.definitions.Fields;
 import io.embeddedcluster.rabbitmq.internal.definitions.Json;
 import io.embeddedcluster.rabbitmq.internal.wire.Content;
@@ -90,7 +89,7 @@ final class MessageJson {
                 "message_count",
                 message.readyCount(),
                 "properties",
-                JsonTrees.members(properties).isEmpty() ? List.of() : properties,
+                properties.isEmpty() ? List.of() : properties,
                 "payload",
                 isText ? text : Base64.getEncoder().encodeToString(payload),
                 "payload_encoding",

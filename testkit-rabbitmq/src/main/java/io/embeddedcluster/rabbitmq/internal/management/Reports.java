@@ -3,7 +3,6 @@ package io.embeddedcluster.rabbitmq.internal.management;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.embeddedcluster.internal.config.JsonTrees;
 import io.embeddedcluster.rabbitmq.internal.definitions.Json;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
@@ -46,7 +45,7 @@ final class Reports {
     }
 
     List<String> alarms(int runningNode) {
-        return JsonTrees.elements(of(runningNode).getAsJsonArray("alarms"))
+        return of(runningNode).getAsJsonArray("alarms").asList().stream()
                 .map(JsonElement::getAsString)
                 .toList();
     }
@@ -104,7 +103,7 @@ final class Reports {
 
     private Stream<JsonObject> all(String kind) {
         return byNode.values().stream()
-                .flatMap(report -> JsonTrees.elements(report.getAsJsonArray(kind)))
+                .flatMap(report -> report.getAsJsonArray(kind).asList().stream())
                 .map(JsonElement::getAsJsonObject);
     }
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
@@ -14,7 +15,6 @@ import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
 
 /** Sends the commands of an operator to the servers of either engine. Threading: any thread but an event loop. */
 record Operator(ServersEngine engine, Supplier<List<ClusterNode>> nodes) {
@@ -129,7 +129,7 @@ record Operator(ServersEngine engine, Supplier<List<ClusterNode>> nodes) {
             }
         } catch (ClusterStateException failure) {
             engine.record("operation-unfinished", fault + ": " + failure.getMessage());
-            LoggerFactory.getLogger(Fault.class).warn("{} stays unfinished: {}", fault, failure.getMessage());
+            Log.of(Fault.class).warn("{} stays unfinished: {}", fault, failure.getMessage());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.embeddedcluster.rocketmq.internal.connection;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
@@ -17,13 +18,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The handlers of one node, by the code of their request. */
 public final class Handlers {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Handlers.class);
+    private static final Log LOG = Log.of(Handlers.class);
 
     final Host host;
     final NodeObserver observer;

@@ -5,7 +5,6 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import io.embeddedcluster.internal.config.JsonTrees;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -70,7 +69,7 @@ public final class Json {
         return has(name)
                 ? checked(
                         name,
-                        () -> JsonTrees.elements(members.get(name))
+                        () -> members.get(name).getAsJsonArray().asList().stream()
                                 .map(element -> new Json(element.getAsJsonObject()))
                                 .toList())
                 : List.of();

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.PortReservation;
+import io.embeddedcluster.internal.journal.Log;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +21,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The server processes of one cluster, with the nodes in front of them. Threading: any thread but an event loop. */
 public final class ProcessNodes implements AutoCloseable {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ProcessNodes.class);
+    private static final Log LOGGER = Log.of(ProcessNodes.class);
     private static final DiskPolicy NO_DISK = new DiskPolicy(DiskSpace.unlimited(), false);
 
     private final ChildProcesses children;

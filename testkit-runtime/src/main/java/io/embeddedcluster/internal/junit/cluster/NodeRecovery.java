@@ -3,10 +3,9 @@ package io.embeddedcluster.internal.junit.cluster;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Repairs a cluster that several tests use. The next test finds the nodes running that a test has stopped. The next class finds all nodes running, and no fault in force. If several classes use
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeRecovery {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(NodeRecovery.class);
+    private static final Log LOGGER = Log.of(NodeRecovery.class);
 
     private final RunningCluster cluster;
     private List<? extends ClusterNode> awaited = List.of();

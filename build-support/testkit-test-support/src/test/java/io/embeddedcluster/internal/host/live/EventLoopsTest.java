@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.host.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -25,8 +24,7 @@ class EventLoopsTest {
         EventLoops loops = EventLoops.join();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < LOOPS; i++) {
-            EventLoop loop = loops.next();
-            threads.add(loop.submit(Thread::currentThread).get());
+            threads.add(loops.next().submit(Thread::currentThread).get());
         }
 
         loops.leave();
