@@ -48,6 +48,12 @@
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51</artifactId>
       <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.jetbrains</groupId>
+          <artifactId>annotations</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
