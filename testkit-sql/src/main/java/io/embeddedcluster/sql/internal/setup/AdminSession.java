@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.setup;
 
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.sql.internal.engine.Login;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.slf4j.LoggerFactory;
 
 /** The statements of a save or a restore on one connection. All values are texts. Threading: one thread at a time. */
 record AdminSession(Connection connection) {
@@ -31,7 +31,7 @@ record AdminSession(Connection connection) {
             if (connection.isClosed()) {
                 throw refusal;
             }
-            LoggerFactory.getLogger(AdminSession.class).debug("the server has refused: {}", Login.withoutUrl(refusal));
+            Log.of(AdminSession.class).debug("the server has refused: {}", Login.withoutUrl(refusal));
             return false;
         }
     }
