@@ -1,6 +1,5 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
@@ -311,7 +310,6 @@ public final class ClusterBuilder {
                 seed != 0 ? seed : defaultSeed,
                 brokerPortBase,
                 quorumPortBase);
-        SettingNames.check();
         boolean isRecorded = Engines.asksForHistory(defaultSettings) || hasHistory;
         if (isRecorded && !supports(EngineCapability.HISTORY)) {
             throw new IllegalArgumentException("history: true (expected: false, because only the engine "

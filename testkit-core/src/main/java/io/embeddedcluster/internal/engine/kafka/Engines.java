@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -69,6 +70,7 @@ public final class Engines {
      * @throws EngineException if the cluster does not start, or if the search for engines fails
      */
     public static KafkaEngine start(String name, ClusterPlan plan, Map<String, String> settings) {
+        SettingNames.check();
         plan.requireValid();
         if (!plan.kafkaVersion().isEmpty() && !name.equals(EMBEDDED)) {
             throw new IllegalArgumentException("kafkaVersion: " + plan.kafkaVersion()
