@@ -52,7 +52,7 @@ class ForeignDatabaseTest {
     private static final String REDIS = "developer.redis";
     private static final String FILE = "developer.file";
     private static final String SERVERS = "spring.kafka.bootstrap-servers=${spring.embedded.kafka.brokers}";
-    private static final String ALL_BUT_DATABASE = "late-,restart-,context,then,of topic,of group,by client,IDLE";
+    private static final String ALL_BUT_DATABASE = "late-,long-,restart-,then,of topic,of group,by client,IDLE";
 
     private static PostgresServer postgres;
     private static String database;
@@ -105,6 +105,7 @@ class ForeignDatabaseTest {
                         "in one worker, with skipped time, because the test uses a database that the testkit has not created",
                         "faults before the test method, because",
                         "read-only",
+                        "kill-context-after",
                         "outage")
                 .doesNotContain("Empty its tables", "Check these stores", PASSWORD);
     }
@@ -126,7 +127,7 @@ class ForeignDatabaseTest {
             System.setProperty(FILE, folder.resolve("notes").toString());
 
             Build build = Build.withSwitch(
-                    BesideContainerTestCase.class, ALL_BUT_DATABASE + ",outage,close-,read-only,session,request,LOGIN");
+                    BesideContainerTestCase.class, ALL_BUT_DATABASE + ",context,outage,close-,read-only,session,request,LOGIN");
 
             assertUnharmed();
             assertThat(build.summary())
