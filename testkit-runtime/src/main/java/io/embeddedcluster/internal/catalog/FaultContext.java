@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** One occurrence of a moment, as the action of a {@link FaultType} sees it. Each wait ends at once if the test has ended. Threading: the action's thread. */
@@ -61,12 +60,7 @@ public interface FaultContext {
     void await(Duration limit, BooleanSupplier condition);
 
     /** {@return whether the fault is closed} An effect that outlasts the action must end then. It never blocks, and any thread may call it. */
-    default boolean isClosed() {
-        AtomicBoolean isOpen = new AtomicBoolean();
-        // A wait of a closed fault does not look at its condition.
-        await(Duration.ZERO, () -> isOpen.compareAndSet(false, true));
-        return !isOpen.get();
-    }
+    boolean isClosed();
 
     /** Waits until the other clients have noticed the fault, and have done the work that they can do. */
     void awaitOthers();

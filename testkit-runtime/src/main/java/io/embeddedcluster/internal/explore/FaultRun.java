@@ -258,6 +258,8 @@ final class FaultRun extends Run {
                     senders;
                     clock) {
                 Optional<Thrown> ofTest = failure.map(this::thrownByTest);
+                // An application that the testkit has cured would catch up while it is watched.
+                armed.forEach(fault -> fault.keepEffects(true));
                 Optional<Thrown> ofFaults = undoFaults();
                 if (ofTest.isEmpty() && ofFaults.isEmpty()) {
                     awaitRest();
@@ -277,6 +279,7 @@ final class FaultRun extends Run {
                                 secondFaults()),
                         ""));
             } finally {
+                armed.forEach(fault -> fault.keepEffects(false));
                 if (experiment == null && (picturesPass || !outcome().hasPassed())) {
                     end(outcome()
                             .with(Picture.ofCase(

@@ -52,6 +52,7 @@ public final class ArmedFault implements Moments.Listener {
     private volatile boolean isArmed = true;
     private volatile boolean hadTarget = true;
     private volatile Runnable withoutTarget = () -> {};
+    private volatile boolean keepsEffects;
     private volatile boolean wasCutShort;
     private volatile OptionalLong recoveredNanos = OptionalLong.empty();
     private volatile boolean wasCheckedEarly;
@@ -139,6 +140,11 @@ public final class ArmedFault implements Moments.Listener {
         isArmed = false;
     }
 
+    /** Says whether an effect that production would keep, such as a read-only connection, outlasts the closed fault. */
+    public void keepEffects(boolean keeps) {
+        keepsEffects = keeps;
+    }
+
     /** {@return the occurrence at which the fault has come} */
     public Optional<Hit> hit() {
         return Optional.ofNullable(hit);
@@ -185,7 +191,7 @@ public final class ArmedFault implements Moments.Listener {
         if (found.isEmpty() || count.incrementAndGet() != aim.call()) {
             return Optional.empty();
         }
-        HeldMoment held = new HeldMoment(moments, occurrence, aim.toString(), closed);
+        HeldMoment held = new HeldMoment(moments, occurrence, aim.toString(), closed, () -> keepsEffects);
         if (!begin(found.get(), occurrence, held)) {
             return Optional.empty();
         }

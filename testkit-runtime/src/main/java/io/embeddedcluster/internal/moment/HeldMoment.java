@@ -36,6 +36,7 @@ final class HeldMoment implements FaultContext {
     private final Occurrence occurrence;
     private final String fault;
     private final CompletableFuture<?> endOfTest;
+    private final BooleanSupplier keepsEffects;
     private final long progressBefore;
     private final CompletableFuture<Boolean> disconnect = new CompletableFuture<>();
     private final HeldRequests held = new HeldRequests(() -> disconnect.complete(true));
@@ -44,7 +45,13 @@ final class HeldMoment implements FaultContext {
     private volatile boolean hasTarget = true;
     private volatile boolean wasCutShort;
 
-    HeldMoment(Moments moments, Occurrence occurrence, String fault, CompletableFuture<?> endOfTest) {
+    HeldMoment(
+            Moments moments,
+            Occurrence occurrence,
+            String fault,
+            CompletableFuture<?> endOfTest,
+            BooleanSupplier keepsEffects) {
+        this.keepsEffects = keepsEffects;
         this.moments = moments;
         this.occurrence = occurrence;
         this.fault = fault;
@@ -154,6 +161,11 @@ final class HeldMoment implements FaultContext {
     @Override
     public boolean isDisconnected() {
         return disconnect.isDone();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return endOfTest.isDone() && !keepsEffects.getAsBoolean();
     }
 
     private void noteEndOfTest() {
