@@ -49,6 +49,7 @@ final class ExploreSwitch {
     private final ExtensionContext outermost;
     private final boolean waitsForLastTest;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
+    private boolean hasExplored;
 
     /**
      * One test to explore.
@@ -217,14 +218,34 @@ final class ExploreSwitch {
         if (!candidates.isEmpty()) {
             emptyStaticFields();
         }
-        if (!waitsForLastTest) {
+        if (waitsForLastTest) {
+            return;
+        }
+        try {
             exploreAll();
+        } catch (AssertionError | RuntimeException failure) {
+            if (Retries.isRetriedInSameJvm(outermost)) {
+                failEngine(failure);
+            }
+            throw failure;
         }
     }
 
+    /** observed: with retries, Surefire 3.5.4 to 3.5.6 count each failure of a class as a flake if one of its tests has passed. */
+    private void failEngine(Throwable failure) {
+        afterLastTest(outermost).add(() -> {
+            throw new AssertionError(failure.getMessage(), failure);
+        });
+    }
+
     private synchronized void exploreAll() {
+        if (hasExplored) {
+            return;
+        }
+        hasExplored = true;
         List<Candidate> all = List.copyOf(candidates.values());
         candidates.clear();
+        Retries.repeatFailure(outermost);
         List<AssertionError> finds = new ArrayList<>();
         List<String> withoutResult = new ArrayList<>();
         for (Candidate candidate : all) {
@@ -248,6 +269,7 @@ final class ExploreSwitch {
         }
         if (!finds.isEmpty()) {
             finds.stream().skip(1).forEach(finds.get(0)::addSuppressed);
+            Retries.keepFailure(outermost, String.valueOf(finds.get(0).getMessage()));
             throw finds.get(0);
         }
     }

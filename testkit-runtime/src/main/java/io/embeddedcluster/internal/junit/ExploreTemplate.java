@@ -51,8 +51,16 @@ public abstract class ExploreTemplate implements FaultTemplate {
         if (worker.isPresent()) {
             return Stream.of(runs).mapMulti(worker.get()::invoke);
         }
+        Retries.repeatFailure(context);
         try {
             Attributes attributes = attributes(context.getRequiredTestMethod());
+            ExtensionContext outermost = ClusterDeclaration.outermostClass(context);
+            if (Retries.isRetriedInSameJvm(outermost) || Retries.hasKeptFailure(outermost)) {
+                // Surefire retries only the numbers that have failed, so no other invocation could show a find.
+                Postponing retry = new Postponing(JunitExploration.of(context, attributes, 1));
+                return Stream.<TestTemplateInvocationContext>generate(() -> retry)
+                        .limit(Retries.lastFailedInvocation(context));
+            }
             if (runs.declarations().isEmpty()) {
                 return Stream.of(new Postponing(JunitExploration.of(context, attributes, 1)));
             }
@@ -148,6 +156,11 @@ public abstract class ExploreTemplate implements FaultTemplate {
                             executeQuietly(new ReportingInvocation(name + IN_WORKER, Optional.of(find))));
             Failures failures = exploration.spec().failures();
             Optional<String> complaint = explored.summary().complaint(failures);
+            if (explored.summary().hasFinds(failures)
+                    || complaint.isPresent()
+                    || !explored.failuresOfWorkers().isEmpty()) {
+                Retries.keepFailure(runs.template(), explored.summary().text());
+            }
             explored.timeInWorker()
                     .filter(any -> !explored.summary().hasFinds(failures) && complaint.isEmpty())
                     .ifPresent(time -> {

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.FaultTemplate;
+import io.embeddedcluster.internal.junit.Retries;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import java.lang.reflect.Method;
@@ -36,22 +37,26 @@ public abstract class ChaosTemplate implements FaultTemplate {
             throw misuse(
                     context, "there is no cluster (expected: @EmbeddedCluster, or the annotation of another system)");
         }
+        Retries.repeatFailure(context);
         // JUnit executes each run as soon as the stream has it. So the reruns can depend on earlier results.
         return Stream.of(settings)
                 .mapMulti((test, junit) ->
-                        provideRuns(test, new Shrinking(declarations, context, test.shrinkLimit()), junit));
+                        provideRuns(context, test, new Shrinking(declarations, context, test.shrinkLimit()), junit));
     }
 
     private static void provideRuns(
-            ChaosSettings settings, Shrinking shrinking, Consumer<TestTemplateInvocationContext> junit) {
+            ExtensionContext template,
+            ChaosSettings settings,
+            Shrinking shrinking,
+            Consumer<TestTemplateInvocationContext> junit) {
         FaultCounts counts = new FaultCounts(settings);
         IntStream.rangeClosed(1, settings.runCount())
                 .forEach(number -> junit.accept(new ChaosRun(
                         "run " + number + " of " + settings.runCount(),
                         settings.keepsException(),
-                        seed -> settings.schedule(seed, number),
+                        seed -> settings.schedule(Retries.seed(template, number, seed), number),
                         shrinking,
-                        (run, faultCount) -> counts.passed(faultCount, run),
+                        (run, faultCount) -> count(counts, faultCount, run, template),
                         new RunningStorm())));
         shrinking.shrink(rerun -> junit.accept(new ChaosRun(
                 rerun.name(),
@@ -60,6 +65,16 @@ public abstract class ChaosTemplate implements FaultTemplate {
                 rerun,
                 (run, faultCount) -> {},
                 new RunningStorm())));
+    }
+
+    /** Surefire retries only the last run, which alone would pass. */
+    private static void count(FaultCounts counts, long faultCount, ExtensionContext run, ExtensionContext template) {
+        try {
+            counts.passed(faultCount, run);
+        } catch (FaultCounts.NoFaultError failure) {
+            Retries.keepFailure(template, String.valueOf(failure.getMessage()));
+            throw failure;
+        }
     }
 
     static String name(ExtensionContext test) {

@@ -1,0 +1,156 @@
+package io.embeddedcluster.redis.junit;
+
+import static io.embeddedcluster.redis.junit.Explorations.WITHOUT_WORKERS;
+import static io.embeddedcluster.redis.junit.Explorations.counts;
+import static io.embeddedcluster.redis.junit.Explorations.failures;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summaries;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.junit.Retries;
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.Lifetime;
+import io.embeddedcluster.world.junit.ChaosTest;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** A retry of the build undoes no result of an exploration. The script {@code .ci/retries} does the same with the real Surefire. */
+@Timeout(300)
+@Tag("slow")
+class RetriedBuildTest {
+
+    private static final String[] SETTINGS = {
+        "embeddedcluster.explore=true", "embeddedcluster.explore.seconds=1", WITHOUT_WORKERS
+    };
+    private static final String KEPT = " has failed in this build, and a retry does not undo this failure: ";
+    private static final String FIND = "\nFault: just after INCR of key count (call 1), ";
+
+    /** Surefire selects the failed tests and containers by their unique ids. */
+    private static EngineExecutionResults retry(EngineExecutionResults attempt) {
+        List<String> failed = attempt.allEvents()
+                .failed()
+                .map(event -> event.getTestDescriptor().getUniqueId().toString())
+                .toList();
+        Retries.endAttempt(failed);
+        EngineTestKit.Builder builder = EngineTestKit.engine("junit-jupiter")
+                .selectors(
+                        failed.stream().map(DiscoverySelectors::selectUniqueId).toArray(DiscoverySelector[]::new));
+        Stream.of(SETTINGS)
+                .map(setting -> setting.split("=", 2))
+                .forEach(setting -> builder.configurationParameter(setting[0], setting[1]));
+        return builder.execute();
+    }
+
+    private static void assertThatEngineHasFailed(EngineExecutionResults results) {
+        assertThat(results.containerEvents().failed().stream())
+                .anyMatch(event -> event.getTestDescriptor().isRoot());
+    }
+
+    @Test
+    void findOfTheSwitchFailsEachRetryWithoutASecondExploration() {
+        EngineExecutionResults attempt = run(SwitchedTestCase.class, SETTINGS);
+        assertThat(failures(attempt)).singleElement().asString().contains(FIND);
+
+        for (int count = 0; count < 2; count++) {
+            attempt = retry(attempt);
+
+            assertThat(failures(attempt).get(0)).hasMessageContaining("SwitchedTestCase" + KEPT + "[count]");
+            assertThatEngineHasFailed(attempt);
+            assertThat(summaries(attempt)).isEmpty();
+            attempt.testEvents().assertStatistics(tests -> tests.succeeded(1).failed(0));
+        }
+    }
+
+    @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)
+    static class SwitchedTestCase {
+        @Test
+        void test(RedisCluster redis) {
+            counts(redis);
+        }
+    }
+
+    @Test
+    void findOfAnAnnotatedTestFailsItsRetryWithoutARun() {
+        EngineExecutionResults retried = retry(run(AnnotatedTestCase.class, SETTINGS));
+
+        assertThat(failures(retried)).singleElement().asString().contains("#test" + KEPT, "1 violation");
+        assertThat(retried.testEvents().count()).isZero();
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class AnnotatedTestCase {
+        @ExploreTest
+        void test(RedisCluster redis) {
+            counts(redis);
+        }
+    }
+
+    @Test
+    void testWhoseSecondRunWithoutFaultsIsFlakyIsExploredInItsRetry() {
+        EngineExecutionResults first = run(FlakyTestCase.class, SETTINGS);
+        assertThat(failures(first)).singleElement().asString().doesNotContain(FIND);
+
+        EngineExecutionResults retried = retry(first);
+
+        retried.testEvents().assertStatistics(tests -> tests.succeeded(1).failed(0));
+        assertThat(failures(retried).get(0)).hasMessageContaining(FIND);
+        assertThatEngineHasFailed(retried);
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class FlakyTestCase {
+        private static final AtomicInteger RUNS = new AtomicInteger();
+
+        @ExploreTest
+        void test(RedisCluster redis) {
+            assertThat(RUNS.incrementAndGet()).isNotEqualTo(2);
+            counts(redis);
+        }
+    }
+
+    @Test
+    void retryOfAChaosTestHasTheSameFaults() {
+        EngineExecutionResults first = run(StormTestCase.class);
+
+        assertThat(seedOfFaults(retry(first))).isEqualTo(seedOfFaults(first));
+    }
+
+    private static String seedOfFaults(EngineExecutionResults results) {
+        return Stream.of(failures(results).get(0).getSuppressed())
+                .map(Throwable::getMessage)
+                .filter(note -> note.startsWith("To repeat the same faults"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class StormTestCase {
+        @ChaosTest(runs = 1, shrinkSeconds = 0)
+        void test() {
+            throw new AssertionError("always fails");
+        }
+    }
+
+    @Test
+    void chaosTestWithoutAnyFaultFailsItsRetry() {
+        assertThat(failures(retry(run(CalmTestCase.class))))
+                .singleElement()
+                .asString()
+                .contains(KEPT + "0 of 2 runs had a fault");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class CalmTestCase {
+        @ChaosTest(runs = 2, everyMillis = 600_000)
+        void test() {}
+    }
+}
