@@ -28,6 +28,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.junit.chaos",
             ".internal.junit",
             ".internal.junit.cluster",
+            ".internal.junit.retry",
             ".internal.junit.spelling",
             ".internal.command",
             ".internal.overview",

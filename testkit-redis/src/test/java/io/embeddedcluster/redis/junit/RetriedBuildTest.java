@@ -7,7 +7,7 @@ import static io.embeddedcluster.redis.junit.Explorations.run;
 import static io.embeddedcluster.redis.junit.Explorations.summaries;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.junit.Retries;
+import io.embeddedcluster.internal.junit.retry.Retries;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.junit.ChaosTest;

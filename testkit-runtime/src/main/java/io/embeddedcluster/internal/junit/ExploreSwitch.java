@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.PlanException;
 import io.embeddedcluster.internal.explore.Run;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.junit.retry.Retries;
 import io.embeddedcluster.internal.source.QuarkusTests;
 import io.embeddedcluster.internal.world.Closings;
 import java.lang.reflect.Method;

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.Failures;
 import io.embeddedcluster.internal.explore.Outcome;
 import io.embeddedcluster.internal.explore.QuietRun;
 import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.junit.retry.Retries;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.FaultTemplate;
-import io.embeddedcluster.internal.junit.Retries;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.TestWorlds;
+import io.embeddedcluster.internal.junit.retry.Retries;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.function.Consumer;

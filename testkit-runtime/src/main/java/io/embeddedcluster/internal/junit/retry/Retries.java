@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.retry;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ public final class Retries {
     }
 
     /** {@return whether an earlier attempt of this class or test template has kept a failure} */
-    static synchronized boolean hasKeptFailure(ExtensionContext context) {
+    public static synchronized boolean hasKeptFailure(ExtensionContext context) {
         return EARLIER_NOTES.containsKey(context.getUniqueId());
     }
 
@@ -60,12 +60,12 @@ public final class Retries {
     }
 
     /** {@return whether this class, or a part of it, has failed in an earlier attempt of this JVM} */
-    static synchronized boolean isRetriedInSameJvm(ExtensionContext testClass) {
+    public static synchronized boolean isRetriedInSameJvm(ExtensionContext testClass) {
         return EARLIER_FAILURES.stream().anyMatch(id -> id.startsWith(testClass.getUniqueId()));
     }
 
     /** {@return the highest number of an invocation of this template that has failed in this JVM; 1 if no invocation has failed} */
-    static synchronized int lastFailedInvocation(ExtensionContext template) {
+    public static synchronized int lastFailedInvocation(ExtensionContext template) {
         Pattern invocation = Pattern.compile(Pattern.quote(template.getUniqueId() + INVOCATION) + "(\\d+)]");
         return EARLIER_FAILURES.stream()
                 .map(invocation::matcher)

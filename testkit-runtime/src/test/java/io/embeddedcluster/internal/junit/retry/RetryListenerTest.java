@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.retry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;

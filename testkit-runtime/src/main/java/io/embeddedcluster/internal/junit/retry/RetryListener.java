@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.retry;
 
 import java.util.List;
 import java.util.Map;

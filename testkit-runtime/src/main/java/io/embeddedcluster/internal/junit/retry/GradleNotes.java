@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.retry;
 
 import java.io.IOException;
 import java.io.InputStream;
