@@ -232,7 +232,7 @@ final class ExploreSwitch {
         }
     }
 
-    /** observed: with retries, Surefire 3.5.4 to 3.5.6 count each failure of a class as a flake if one of its tests has passed. */
+    /** observed: with retries, Surefire 3.5.5 and 3.5.6 count each failure of a class as a flake if one of its tests has passed. */
     private void failEngine(Throwable failure) {
         afterLastTest(outermost).add(() -> {
             throw new AssertionError(failure.getMessage(), failure);
