@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.RunData;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.host.live.HostPort;
+import io.embeddedcluster.internal.host.live.OwnPorts;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.sql.internal.engine.Database;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
@@ -25,8 +26,15 @@ public final class ContainerDatabase implements AutoCloseable {
     private final Snapshots snapshots;
     private final String published;
     private final Runnable removal;
+    private final Runnable endOfOwning;
 
-    private ContainerDatabase(String name, Database database, Optional<String> published, long seed) {
+    private ContainerDatabase(String name, Login admin, boolean isOwn, Optional<String> published, long seed) {
+        Database database = new Database(admin, isOwn && admin.hasDriver(), () -> {});
+        int port = HostPort.portOf(admin.url().address());
+        if (isOwn) {
+            SkippedTime.ownServer(port);
+        }
+        endOfOwning = isOwn ? OwnPorts.add(port) : () -> {};
         engine = new SqlEngine(name, database, true, seed);
         link = engine.newHandle();
         this.published = published.orElseGet(this::address);
@@ -48,11 +56,7 @@ public final class ContainerDatabase implements AutoCloseable {
                 .filter(free -> !BY_NAME.containsKey(free))
                 .findFirst()
                 .orElseThrow();
-        ContainerDatabase made =
-                new ContainerDatabase(name, new Database(admin, isOwn && admin.hasDriver(), () -> {}), published, seed);
-        if (isOwn) {
-            SkippedTime.ownServer(HostPort.portOf(admin.url().address()));
-        }
+        ContainerDatabase made = new ContainerDatabase(name, admin, isOwn, published, seed);
         BY_NAME.put(name, made);
         RunningClusters.add(made.member());
         return made;
@@ -103,6 +107,7 @@ public final class ContainerDatabase implements AutoCloseable {
     @Override
     public void close() {
         removal.run();
+        endOfOwning.run();
         BY_NAME.values().remove(this);
         snapshots.close();
         link.close();
