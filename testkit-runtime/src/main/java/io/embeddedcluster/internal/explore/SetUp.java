@@ -21,7 +21,8 @@ public final class SetUp {
     public static final String FAULT_OF_CONTEXT = "embeddedcluster.fault-at-start";
 
     private static final AtomicReference<Optional<Run>> WAITING = new AtomicReference<>(Optional.empty());
-    private static final AtomicReference<Optional<Run>> WATCHED = new AtomicReference<>(Optional.empty());
+
+    private static volatile Optional<Run> watched = Optional.empty();
 
     /** Where the first cluster of a run has appeared. */
     public enum Place {
@@ -37,19 +38,19 @@ public final class SetUp {
     public static <T> T watch(Run run, Supplier<T> execution) {
         HostedApplication.leave();
         WAITING.set(Optional.of(run));
-        WATCHED.set(Optional.of(run));
+        watched = Optional.of(run);
         try {
             return execution.get();
         } finally {
             WAITING.set(Optional.empty());
-            WATCHED.set(Optional.empty());
+            watched = Optional.empty();
             run.endSetUp();
         }
     }
 
     /** The setup has failed, and the cleanup of the test follows. So the faults of the setup end now. */
     public static void hasFailed() {
-        WATCHED.get().ifPresent(Run::endSetUp);
+        watched.ifPresent(Run::endSetUp);
     }
 
     /** Gives a world to the run that still waits for its first world, if there is such a run. */
