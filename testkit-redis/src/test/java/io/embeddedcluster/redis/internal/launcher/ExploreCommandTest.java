@@ -269,7 +269,7 @@ class ExploreCommandTest {
         private WithStores() {}
 
         public static void main(String[] arguments) throws IOException {
-            try (Socket server = new Socket("127.0.0.1", Integer.parseInt(arguments[0]));
+            try (Socket server = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
                     RandomAccessFile file = new RandomAccessFile(arguments[1], "rw")) {
                 file.write(server.getLocalPort());
                 Program.main(new String[] {"SADD cart coat", "retries"});
@@ -283,7 +283,7 @@ class ExploreCommandTest {
         private DevelopersServer() {}
 
         public static void main(String[] arguments) throws IOException {
-            try (ServerSocket listener = new ServerSocket(0, 100, InetAddress.getByName("127.0.0.1"))) {
+            try (ServerSocket listener = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
                 System.out.println(listener.getLocalPort());
                 System.in.readAllBytes();
             }
