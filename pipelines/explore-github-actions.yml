@@ -16,7 +16,7 @@ jobs:
       - uses: actions/checkout@v4
       - name: Install the client
         run: npm install kafkajs
-      - run: java -jar testkit-standalone.jar explore --brokers 3 --topic orders --shard ${{ matrix.shard }}/2 -- node order.js
+      - run: java -jar testkit-standalone.jar explore --brokers 3 --topic orders --parallel 4 --shard ${{ matrix.shard }}/2 -- node order.js
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -17,9 +17,11 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -154,6 +156,19 @@ enum Limit implements Scenario {
             assertThat(Agent.takeOtherServers()).containsExactly(echo);
             LongWait.SLEEP.run();
         }
+    }),
+
+    STORES_COUNT_AS_CHANGEABLE_FILES_AND_LOGS_DO_NOT(() -> {
+        Path folder = Files.createTempDirectory(Path.of("target"), "stores").toAbsolutePath();
+        Path database = Files.createFile(folder.resolve("shop.db"));
+        Path text = Files.writeString(folder.resolve("stock.txt"), "4711");
+        Path log = Files.writeString(folder.resolve("shop.log"), "started");
+        assertThat(Files.readString(text)).isEqualTo("4711");
+        assertThat(new NativeDriver().connect("jdbc:sqlite:" + database + "?mode=rw", new Properties()))
+                .isNull();
+        assertThat(Agent.takeChangeableFiles())
+                .contains(database.toString(), text.toString())
+                .doesNotContain(log.toString());
     });
 
     private final Scenario steps;

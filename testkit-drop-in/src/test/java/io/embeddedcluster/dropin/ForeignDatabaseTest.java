@@ -107,7 +107,7 @@ class ForeignDatabaseTest {
                         "read-only",
                         "kill-context-after",
                         "outage")
-                .doesNotContain("Empty its tables", "Check these stores", PASSWORD);
+                .doesNotContain("Empty its tables", "has stopped", PASSWORD);
     }
 
     @ParameterizedTest
@@ -127,7 +127,8 @@ class ForeignDatabaseTest {
             System.setProperty(FILE, folder.resolve("notes").toString());
 
             Build build = Build.withSwitch(
-                    BesideContainerTestCase.class, ALL_BUT_DATABASE + ",context,outage,close-,read-only,session,request,LOGIN");
+                    BesideContainerTestCase.class,
+                    ALL_BUT_DATABASE + ",context,outage,close-,read-only,session,request,LOGIN");
 
             assertUnharmed();
             assertThat(build.summary())

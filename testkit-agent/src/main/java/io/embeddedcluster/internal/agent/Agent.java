@@ -134,7 +134,7 @@ public final class Agent {
         return Endpoint.takeOtherServers();
     }
 
-    /** {@return the paths of the files that have been open for both reading and writing since the last call} */
+    /** {@return the paths of the files that this JVM has both read and written since the last call} */
     public static Set<String> takeChangeableFiles() {
         return ChangeableFiles.take();
     }

@@ -13,6 +13,8 @@ final class JdkPatches extends MethodVisitor {
     private static final String FILES = Type.getInternalName(ChangeableFiles.class);
     private static final String DESCRIPTOR = "Ljava/io/FileDescriptor;";
     private static final String NET = "sun/nio/ch/Net";
+    private static final Set<String> OF_FILES =
+            Set.of("java/io/RandomAccessFile", "java/io/FileInputStream", "java/io/FileOutputStream");
     private static final Set<String> OF_THREADS =
             Set.of("java/lang/Thread", "java/lang/VirtualThread", "java/lang/ProcessBuilder");
 
@@ -28,7 +30,7 @@ final class JdkPatches extends MethodVisitor {
     }
 
     static boolean concerns(String type) {
-        return type.startsWith("sun/nio/ch/") || OF_THREADS.contains(type) || type.equals("java/io/RandomAccessFile");
+        return type.startsWith("sun/nio/ch/") || OF_THREADS.contains(type) || OF_FILES.contains(type);
     }
 
     private boolean is(String simpleName, String beginning) {
@@ -72,6 +74,9 @@ final class JdkPatches extends MethodVisitor {
             super.visitVarInsn(Opcodes.ILOAD, 2);
             super.visitVarInsn(Opcodes.ILOAD, 3);
             call(FILES, "opening", "(" + DESCRIPTOR + "Ljava/lang/String;ZZ)V");
+        } else if (is("FileInputStream", "open(") || is("FileOutputStream", "open(")) {
+            super.visitVarInsn(Opcodes.ALOAD, 1);
+            call(FILES, type.contains("Input") ? "reading" : "writing", "(Ljava/lang/String;)V");
         } else if (is("RandomAccessFile", "open(Ljava/lang/String;I)")) {
             super.visitVarInsn(Opcodes.ALOAD, 0);
             super.visitVarInsn(Opcodes.ALOAD, 1);

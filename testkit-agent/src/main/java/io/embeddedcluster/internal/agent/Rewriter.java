@@ -23,6 +23,8 @@ final class Rewriter implements ClassFileTransformer {
 
     /** Of the classes that the JVM has loaded before the agent, only these can read the clock, wait, or open a file. */
     private static final List<String> EARLY = List.of(
+            "java.io.FileInputStream",
+            "java.io.FileOutputStream",
             "java.io.RandomAccessFile",
             "java.lang.Thread",
             "java.lang.VirtualThread",
@@ -97,7 +99,7 @@ final class Rewriter implements ClassFileTransformer {
 
     /** Looks only at the names of the members that the class uses, because few classes are concerned. */
     private static boolean isConcerned(ClassReader type) {
-        if (JdkPatches.concerns(type.getClassName()) || WatchedCalls.concerns(type.getClassName())) {
+        if (JdkPatches.concerns(type.getClassName()) || WatchedCalls.concerns(type.getClassName()) || isDriver(type)) {
             return true;
         }
         for (int index = 1; index < type.getItemCount(); index++) {
@@ -111,6 +113,10 @@ final class Rewriter implements ClassFileTransformer {
             }
         }
         return false;
+    }
+
+    private static boolean isDriver(ClassReader type) {
+        return List.of(type.getInterfaces()).contains("java/sql/Driver");
     }
 
     private static boolean isText(ClassReader type, int item, String text) {
@@ -133,7 +139,9 @@ final class Rewriter implements ClassFileTransformer {
                         return JdkPatches.concerns(original.getClassName())
                                 ? new JdkPatches(code, original.getClassName(), name + descriptor)
                                 : WatchedCalls.hook(
-                                        code,
+                                        isDriver(original)
+                                                ? ChangeableFiles.hookOfDriver(code, access, name + descriptor)
+                                                : code,
                                         access,
                                         original.getClassName().replace('/', '.') + "." + name,
                                         descriptor);

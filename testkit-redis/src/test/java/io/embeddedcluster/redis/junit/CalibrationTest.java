@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -115,6 +116,46 @@ class CalibrationTest {
         void leave() {
             database.rpush("visits", ">");
             database.close();
+        }
+    }
+
+    @Test
+    void fileThatTheTestReadsAndWritesIsNamedAndAFailedCleanupEndsTheExploration() throws IOException {
+        Files.writeString(BorrowingTestCase.FILE, "4711");
+
+        String summary = summary(run(BorrowingTestCase.class, "embeddedcluster.explore.fail=none"));
+
+        assertThat(summary)
+                .contains(
+                        "does not restore: the file " + BorrowingTestCase.FILE.toAbsolutePath(),
+                        "The exploration has stopped, because the cleanup");
+        assertThat(Files.readString(BorrowingTestCase.FILE))
+                .as("no setup has followed the failed cleanup")
+                .isEqualTo("4711+");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    static class BorrowingTestCase {
+        static final Path FILE = Path.of("target", "stock.txt");
+
+        private String saved = "";
+        private int tryCount;
+
+        @BeforeEach
+        void borrow() throws IOException {
+            saved = Files.readString(FILE);
+            Files.writeString(FILE, saved + "+");
+        }
+
+        @ExploreTest(except = {"close", "late", "outage", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            retrying(redis, client -> client.sadd("cart", "coat" + ++tryCount));
+        }
+
+        @AfterEach
+        void putBackUnlessAFaultHasCome() throws IOException {
+            assertThat(tryCount).isOne();
+            Files.writeString(FILE, saved);
         }
     }
 

@@ -86,7 +86,7 @@ final class ExploreOptions {
             paramLabel = "<n>",
             scope = ScopeType.INHERIT,
             description =
-                    "How many runs can work at the same time. By default, runs overlap on Linux if the test uses no link and no other server or store, and if two runs pass side by side.")
+                    "How many runs can work at the same time. 1 by default. Runs that share a database or a file of yours must not overlap.")
     private @Nullable Integer parallelism;
 
     @Option(
@@ -140,7 +140,7 @@ final class ExploreOptions {
                         .or(() -> JvmSettings.value(key)),
                 test.ofWorld.seed,
                 except,
-                Objects.requireNonNullElse(parallelism, test.ofWorld.hasLinks() ? 1 : ExplorationSpec.CALIBRATED),
+                Objects.requireNonNullElse(parallelism, 1),
                 acceptedFinds());
     }
 

@@ -31,8 +31,4 @@ final class WorldOptions {
             description =
                     "A link that knows the statements of a database, as in db=postgresql://127.0.0.1:5432/shop; repeatable; only in testkit-all. The key sql.<name>.url has its URL.")
     List<String> databases = new ArrayList<>();
-
-    boolean hasLinks() {
-        return !links.isEmpty() || !databases.isEmpty();
-    }
 }

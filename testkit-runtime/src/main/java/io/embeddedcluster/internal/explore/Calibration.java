@@ -13,7 +13,6 @@ import java.util.function.Supplier;
  */
 final class Calibration {
 
-    private static final int MOST_OVERLAPPING = 16;
     private static final int MOST_REASON_CHARS = 200;
 
     private final ExplorationSpec spec;
@@ -104,17 +103,9 @@ final class Calibration {
     }
 
     private Optional<Calibrated> withoutWorkers(Outcome first) {
-        boolean isWidthGiven = spec.parallelism() != ExplorationSpec.CALIBRATED;
-        // A process in real time waits for most of its run.
-        int width = isWidthGiven
-                ? spec.parallelism()
-                : Math.min(MOST_OVERLAPPING, 2 * Runtime.getRuntime().availableProcessors());
-        Attempt attempt = new Attempt(new Way(Way.Place.OWN_JVM, own, width), first, () -> QuietRun.second(title));
-        if (isWidthGiven) {
-            attempt.askStores(true);
-        } else if (attempt.failsAsPair(false)) {
-            attempt.beginAgain(first);
-        }
+        Attempt attempt =
+                new Attempt(new Way(Way.Place.OWN_JVM, own, spec.parallelism()), first, () -> QuietRun.second(title));
+        attempt.askStores(true);
         return attempt.result();
     }
 

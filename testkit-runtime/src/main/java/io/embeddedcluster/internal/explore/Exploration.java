@@ -70,7 +70,7 @@ public record Exploration(
         progress.accept("Exploring " + spec.test() + ": a plan of "
                 + Summary.number(plan.cases().size(), "case") + ", "
                 + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
-        warning.ifPresent(progress);
+        warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
         Agenda agenda = new Agenda(
                 plan,
                 earlier,
@@ -93,7 +93,7 @@ public record Exploration(
                 .toList();
         List<String> remarks = Stream.of(
                         warning.stream(),
-                        warning.flatMap(any -> runs.remarkOnLeftData()).stream(),
+                        runs.reasonToStop().stream(),
                         calibrated.remark().stream(),
                         workers.stream().flatMap(given -> given.remark().stream()),
                         RunData.remarkOnUnrestored(

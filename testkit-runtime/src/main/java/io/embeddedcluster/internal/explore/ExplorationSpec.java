@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param seed 0 for a random seed
  * @param except parts of the names of faults and moments to leave out
  * @param exceptAnywhere the same for all tests of a build, so one test need not have these faults and moments
- * @param parallelism how many cases can run at the same time outside of workers, or {@link #CALIBRATED}
+ * @param parallelism how many cases can run at the same time outside of workers
  * @param endsAtFirstFind for the demo and the corpus
  * @param endsWithPlan whether the search leaves out the cases for the time that is left
  */
@@ -51,9 +51,6 @@ public record ExplorationSpec(
 
     /** The key with which one of its tests takes this back. */
     public static final String BEYOND_PLAN = "io.embeddedcluster.internal.explore.further";
-
-    /** The parallelism with which the testkit tries whether runs can overlap. */
-    public static final int CALIBRATED = 0;
 
     /** The limit if the user gives no limit. */
     private static final String DEFAULT_SECONDS = "60";

@@ -113,7 +113,8 @@ public final class Outcome implements Serializable {
         return new Outcome(ending, text, result, page, report, stores.plus(more), hasCleanupFailed);
     }
 
-    Outcome withFailedCleanup() {
+    /** {@return this outcome for a run whose test has failed after its method} */
+    public Outcome withFailedCleanup() {
         return new Outcome(ending, text, result, page, report, stores, true);
     }
 

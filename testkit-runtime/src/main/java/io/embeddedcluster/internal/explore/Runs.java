@@ -22,6 +22,7 @@ final class Runs {
     private final Runner own;
     private final List<CompletableFuture<Outcome>> openInOwnJvm = new ArrayList<>();
     private final List<String> withoutCleanup = new CopyOnWriteArrayList<>();
+    private volatile boolean guardsStores;
     private long seed;
     private int count;
 
@@ -42,18 +43,27 @@ final class Runs {
         return seed;
     }
 
-    /** {@return a sentence for a test with foreign stores, if its cleanup has not come to its end in each run} */
-    Optional<String> remarkOnLeftData() {
+    /** From now on, no run begins after a run whose cleanup may have failed. The next setup would overwrite what the cleanup has not put back. */
+    void guardStores() {
+        guardsStores = true;
+    }
+
+    /** {@return a sentence that says why no further run begins} */
+    Optional<String> reasonToStop() {
         return withoutCleanup.stream()
                 .findFirst()
-                .map(name -> "Check these stores: the cleanup of the test may not have finished in "
-                        + Summary.number(withoutCleanup.size(), "run") + ", first in " + name + ".");
+                .map(name ->
+                        "The exploration has stopped, because the cleanup of the test may not have finished in the run \""
+                                + name + "\". Check the data in these stores.");
     }
 
     CompletableFuture<Outcome> begin(Runner runner, Run run) {
+        if (!withoutCleanup.isEmpty()) {
+            return CompletableFuture.completedFuture(Outcome.NOT_BEGUN);
+        }
         count++;
         return noted(runner, runner.begin(run, seed).thenApply(outcome -> {
-            if (run.hasFaults() && outcome.mayHaveLeftData()) {
+            if (guardsStores && outcome.mayHaveLeftData()) {
                 withoutCleanup.add(run.name());
             }
             return outcome;

@@ -210,7 +210,9 @@ final class Search {
         if (first.ending() == Ending.LOST) {
             giveTimeBack(run);
         }
-        if (first.ending() == Ending.FAILED_OUTSIDE && first.report().isEmpty()) {
+        if (first.ending() == Ending.FAILED_OUTSIDE
+                && first.report().isEmpty()
+                && runs.reasonToStop().isEmpty()) {
             remark("In a worker, " + run.planned().name() + " has failed outside of the test method"
                     + Calibration.inBrackets(first) + ", so this case has run again in the test's own JVM.");
             makeRoomForOwnJvm();

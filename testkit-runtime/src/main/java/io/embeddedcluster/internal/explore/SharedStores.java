@@ -50,7 +50,8 @@ record SharedStores(SeenStores seen, List<ForeignStore> shared) {
         } else if (!shared.isEmpty()) {
             return Optional.of("the runs of the test share a file");
         }
-        return Optional.of("the testkit cannot see on this operating system which servers and files the test uses")
+        return Optional.of(
+                        "the testkit cannot see all stores of such a run; if the runs share no data, set embeddedcluster.explore.workers")
                 .filter(any -> !seen.isWatched());
     }
 

@@ -333,6 +333,9 @@ final class ExploreSwitch {
         } else {
             QuietConsole.unlessFailed(test, execution);
         }
-        return CompletableFuture.completedFuture(run.outcome());
+        return CompletableFuture.completedFuture(
+                runs.get(runs.size() - 1).otherFailure().isPresent()
+                        ? run.outcome().withFailedCleanup()
+                        : run.outcome());
     }
 }

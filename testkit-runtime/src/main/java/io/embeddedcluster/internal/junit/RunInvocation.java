@@ -24,7 +24,8 @@ final class RunInvocation extends WatchedInvocation implements LifecycleMethodEx
 
     /** {@return the outcome of the run, after JUnit has got the invocation} */
     CompletableFuture<Outcome> outcome(boolean isParallel) {
-        return end(isParallel).thenApply(ended -> run.outcome());
+        return end(isParallel)
+                .thenApply(ended -> otherFailure().isPresent() ? run.outcome().withFailedCleanup() : run.outcome());
     }
 
     /** {@return the report of the bug that this run has confirmed} */

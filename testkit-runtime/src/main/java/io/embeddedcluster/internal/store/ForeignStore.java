@@ -26,7 +26,7 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
         DATABASE,
         /** A server in another process. It need not keep any data. */
         SERVER,
-        /** A file that the test has opened for reading and writing, as a database does. */
+        /** A file that the test both reads and writes. */
         FILE
     }
 

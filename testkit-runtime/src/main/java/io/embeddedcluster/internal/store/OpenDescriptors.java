@@ -91,7 +91,7 @@ final class OpenDescriptors {
         return new SeenStores(
                 Stream.concat(servers.stream(), files.stream().flatMap(file -> ForeignStore.file(file).stream()))
                         .collect(Collectors.toSet()),
-                true);
+                false);
     }
 
     private void look() throws IOException {

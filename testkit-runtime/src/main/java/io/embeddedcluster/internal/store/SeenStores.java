@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The foreign stores of one run.
  *
- * @param isWatched whether the testkit has watched the sockets and the files of the run; otherwise it knows only declared databases
+ * @param isWatched whether the agent has seen each socket and file of the run; otherwise there can be further stores
  */
 public record SeenStores(Set<ForeignStore> all, boolean isWatched) implements Serializable {
 

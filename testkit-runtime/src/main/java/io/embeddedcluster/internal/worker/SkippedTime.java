@@ -112,7 +112,7 @@ public final class SkippedTime {
         return callForSet("takeOtherServers", InetSocketAddress.class);
     }
 
-    /** {@return the paths of the files that have been open for both reading and writing since the last call} */
+    /** {@return the paths of the files that this JVM has both read and written since the last call} */
     public static List<String> takeChangeableFiles() {
         return callForSet("takeChangeableFiles", String.class);
     }

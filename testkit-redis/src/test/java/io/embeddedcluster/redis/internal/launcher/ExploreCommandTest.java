@@ -292,7 +292,7 @@ class ExploreCommandTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void storesOfACommandAreNamedBeforeTheFirstCaseAndKeepItsRunsApart() throws Exception {
+    void storesOfACommandAreNamedBeforeTheFirstCase() throws Exception {
         Process server = new ProcessBuilder(java(DevelopersServer.class)).start();
         try (BufferedReader output = server.inputReader()) {
             String port = output.readLine();
@@ -303,7 +303,6 @@ class ExploreCommandTest {
                     java(WithStores.class, port, file.toString()));
 
             assertThat(result.output())
-                    .doesNotContain("on trial")
                     .containsSubsequence(
                             "one at a time",
                             "does not restore: the server 127.0.0.1:" + port + ", the file " + file + ".",

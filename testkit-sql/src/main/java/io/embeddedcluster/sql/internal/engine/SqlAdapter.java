@@ -110,10 +110,11 @@ final class SqlAdapter extends SystemAdapter {
                 .filter(any -> hasRealServer() && !engine.database().isFresh());
     }
 
-    /** HikariCP has 500 ms. */
+    /** HikariCP has 500 ms, and Tomcat's pool 3 s. */
     @Override
     public Duration uncheckedTimeInPools() {
-        return Duration.ofMillis(550);
+        boolean hasTomcat = SqlAdapter.class.getResource("/org/apache/tomcat/jdbc/pool/DataSource.class") != null;
+        return Duration.ofMillis(hasTomcat ? 3_050 : 550);
     }
 
     @Override
