@@ -112,7 +112,7 @@ public final class ChangeableFiles {
 
     private static Set<String> takeAbsolute(Set<String> paths) {
         Set<String> absolute = new HashSet<>();
-        for (String path : paths) {
+        for (String path : new HashSet<>(paths)) {
             paths.remove(path);
             absolute.add(new File(path).getAbsolutePath());
         }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the runs without faults have shown of the stores that the testkit has not created.
+ * The foreign stores that the runs without faults have used.
  *
  * @param seen all stores of these runs
  * @param shared the databases, and the servers and files that two runs in a row have used

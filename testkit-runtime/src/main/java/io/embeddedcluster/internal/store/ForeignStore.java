@@ -21,7 +21,7 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
     private static final Pattern LOCAL_PORT = Pattern.compile("//(?:localhost|127\\.0\\.0\\.1|\\[::1]):(\\d{1,5})");
     private static final Pattern OWN_TEMPORARY_FILE = Pattern.compile("embedded-(cluster|jms)-.*");
 
-    /** What the testkit knows of a store. */
+    /** The kinds of stores. */
     public enum Kind {
         DATABASE,
         /** A server in another process. It need not keep any data. */

@@ -12,7 +12,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Tells {@link Retries} about the attempts of a build. Surefire and Failsafe retry in the same JVM, and Gradle retries in a new JVM. JUnit's launcher
+ * Reports the attempts of a build to {@link Retries}. Surefire and Failsafe retry in the same JVM, and Gradle retries in a new JVM. JUnit's launcher
  * loads this class as a service.
  *
  * <p>Threading: JUnit reports the ends of tests on any thread.
