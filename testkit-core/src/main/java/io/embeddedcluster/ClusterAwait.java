@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.Durations;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
@@ -103,6 +104,11 @@ public final class ClusterAwait implements Await {
     @Override
     public void until(String what, BooleanSupplier condition) {
         until(what, condition, () -> "");
+    }
+
+    @Override
+    public void isAtRest() {
+        ConditionAwait.of(cluster).atMost(timeout).isAtRest();
     }
 
     /** Waits for a condition. The message of a timeout shows {@code state} before the state of the cluster. */

@@ -33,9 +33,12 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.command",
             ".internal.overview",
             ".internal.explore",
+            ".internal.explore.plan",
             ".internal.explore.cause",
             ".internal.explore.judge",
+            ".internal.explore.state",
             ".internal.world",
+            ".internal.rest",
             ".internal.moment",
             ".internal.source",
             ".internal.application",
@@ -101,6 +104,7 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.store",
                         "..internal.world",
                         "..internal.moment",
+                        "..internal.rest",
                         "..internal.source",
                         "..internal.application")
                 .or(belongToAnyOf(Polling.class, Wakeups.class, World.class, TrustedCertificate.class))

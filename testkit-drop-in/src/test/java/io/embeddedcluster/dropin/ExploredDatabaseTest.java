@@ -92,7 +92,7 @@ class ExploredDatabaseTest {
         static final PostgreSQLContainer<?> POSTGRES =
                 new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
 
-        @ExploreTest(except = {"outage", "late", "then", "read-only"})
+        @ExploreTest(except = {"outage", "late", "then"})
         void test(World world) {
             SqlLink db = io.embeddedcluster.sql.Sql.link(world, "db", POSTGRES.getJdbcUrl(), "test", "test");
             assertThat(db.rows("select item from shipments").values()).containsExactly("sample");

@@ -18,11 +18,11 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.params.SetParams;
 
-/** A call that comes late is no bug, unless a timer of the application or of the server makes it one. */
+/** A call that comes late can do legal work, so the summary only shows such a failure. */
 @Timeout(300)
 @Tag("comparison")
 class ExploredLatenessTest {
-    private static final String OTHER_FAULTS = "lose-answer,close-,outage,restart-,loading,then,";
+    private static final String OTHER_FAULTS = "close-,outage,restart-,loading,then,";
 
     private static String summary(Class<?> testCase, String except) {
         return Build.of(
@@ -38,25 +38,24 @@ class ExploredLatenessTest {
 
     @Test
     void retryThatTakesAFreeLockIsNoFind() {
-        assertThat(summary(TwoCallersTestCase.class, "late-,DEL"))
-                .contains(" 0 violations", "the test also fails if the request only comes late: lose-request");
+        assertThat(summary(TwoCallersTestCase.class, "lose-answer,late-,DEL"))
+                .contains(" 0 violations", "no rule shows a bug: lose-request");
     }
 
     @Test
-    void lockThatExpiresDuringARetryIsAFind() {
-        assertThat(summary(ShortLockTestCase.class, "late-,key lock")).contains(" 1 violation");
+    void lockThatExpiresDuringARetryIsShownWithItsDifference() {
+        assertThat(summary(ShortLockTestCase.class, "lose-answer,late-,key lock"))
+                .containsPattern("Not judged: .* key shipped has \"2\", and \"1\" without faults");
     }
 
     @Test
-    void repetitionAfterATimeoutIsAFind() {
-        assertThat(summary(TimeoutTestCase.class, "lose-request"))
-                .contains(" 1 violation")
-                .doesNotContain("only comes late");
+    void repetitionIsAFind() {
+        assertThat(summary(RepeatingTestCase.class, "late-")).contains(" 1 violation");
     }
 
     @Test
     void warningMustComeInRealTimeToo() {
-        assertThat(summary(OnlyInWorkerTestCase.class, "lose-request"))
+        assertThat(summary(OnlyInWorkerTestCase.class, "late-"))
                 .contains(" 0 violations", "not in the run that was to show it");
     }
 
@@ -66,14 +65,13 @@ class ExploredLatenessTest {
         final GenericContainer<?> redis = new GenericContainer<>("redis:7").withExposedPorts(6379);
 
         final AtomicInteger workCount = new AtomicInteger();
-
-        int timeoutMillis = 2_000;
+        Runnable pause = () -> after(1_200, () -> {}).join();
 
         <T> T call(Function<Jedis, T> command) {
-            try (Jedis client = new Jedis(redis.getHost(), redis.getMappedPort(6379), timeoutMillis)) {
+            try (Jedis client = new Jedis(redis.getHost(), redis.getMappedPort(6379))) {
                 return command.apply(client);
             } catch (JedisConnectionException lost) {
-                after(1_200, () -> {}).join();
+                pause.run();
                 return call(command);
             }
         }
@@ -125,10 +123,10 @@ class ExploredLatenessTest {
         }
     }
 
-    static class TimeoutTestCase extends Retrying {
+    static class RepeatingTestCase extends Retrying {
         @Test
         void test() {
-            timeoutMillis = 1_000;
+
             long count = call(client -> client.incr("count"));
             assertThat(count).isOne();
         }
@@ -137,6 +135,7 @@ class ExploredLatenessTest {
     static class OnlyInWorkerTestCase extends Retrying {
         @Test
         void test() {
+            pause = () -> {};
             long count = call(client -> client.incr("count"));
             if (ManagementFactory.getRuntimeMXBean()
                     .getInputArguments()

@@ -9,6 +9,7 @@ import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.sql.internal.server.PostgresServer;
 import io.embeddedcluster.world.World;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -92,11 +93,18 @@ class ForeignDatabaseTest {
         Build build = Build.of(
                 StockTestCase.class,
                 Map.of(
-                        "embeddedcluster.explore", "true",
-                        "embeddedcluster.explore.workers", "2",
-                        "embeddedcluster.explore.fail", "none",
-                        "embeddedcluster.explore.except", ALL_BUT_DATABASE,
-                        "embeddedcluster.explore.seconds", "300"));
+                        "embeddedcluster.explore",
+                        "true",
+                        "embeddedcluster.explore.workers",
+                        "2",
+                        "embeddedcluster.explore.fail",
+                        "none",
+                        "embeddedcluster.explore.except",
+                        ALL_BUT_DATABASE,
+                        "embeddedcluster.explore.also",
+                        "read-only",
+                        "embeddedcluster.explore.seconds",
+                        "300"));
 
         assertUnharmed();
         assertThat(build.summary())

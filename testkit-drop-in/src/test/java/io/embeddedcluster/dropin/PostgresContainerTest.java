@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.sql.SqlLink;
@@ -10,6 +11,7 @@ import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -68,6 +71,10 @@ class PostgresContainerTest {
             assertThatThrownBy(() -> sql.update("insert into shipments (item) values ('coat')"))
                     .hasMessageContaining("I/O error");
             assertThat(link.rows("select item from shipments").values()).containsExactly("sample", "coat");
+            assertThat(ClusterParts.of(ContainerDatabase.all().get(0).member().cluster())
+                            .adapter()
+                            .values())
+                    .contains(Map.of("table shipments", List.of("coat", "sample")));
             assertThat(sql.queryForObject("show work_mem", String.class)).isEqualTo("7MB");
             assertThat(connect(url.replace("My-Shop", "other"), "test")
                             .queryForObject("select amount from stock", Integer.class))

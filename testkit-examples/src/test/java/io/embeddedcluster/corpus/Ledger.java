@@ -29,9 +29,21 @@ final class Ledger {
 
     private Ledger() {}
 
+    private static String name(Class<?> entry) {
+        return entry.getName().substring(entry.getPackageName().length() + 1);
+    }
+
     private static Path file(Class<?> entry, Measure measure) {
-        return FOLDER.resolve(entry.getName().substring(entry.getPackageName().length() + 1) + "."
-                + measure.name().toLowerCase(Locale.ROOT) + ".txt");
+        return FOLDER.resolve(name(entry) + "." + measure.name().toLowerCase(Locale.ROOT) + ".txt");
+    }
+
+    /** {@return the file for the records of the runs of an entry, in a folder that exists} */
+    static Path records(Class<?> entry, Variant variant) {
+        try {
+            return Files.createDirectories(FOLDER).resolve(name(entry) + "." + variant + ".jsonl");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static void add(Class<?> entry, Measure measure, String result, List<String> explanations) throws IOException {

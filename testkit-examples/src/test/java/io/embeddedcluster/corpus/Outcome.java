@@ -35,6 +35,10 @@ record Outcome(EngineExecutionResults results) {
                     .configurationParameters(
                             parameters.isEmpty() ? Map.of() : Map.of("embeddedcluster.explore.workers", "0"))
                     .selectors(selectClass(goesOn ? entry : ExplorationFiles.forget(entry)));
+            if (parameters.isEmpty()) {
+                junit.configurationParameter(
+                        ExplorationSpec.RECORDS, Ledger.records(entry, variant).toString());
+            }
             if (variant == Variant.WRONG || System.getProperty("corpus.further") != null) {
                 junit.configurationParameter(ExplorationSpec.BEYOND_PLAN, "true");
             }

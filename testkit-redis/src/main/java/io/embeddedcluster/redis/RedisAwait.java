@@ -31,6 +31,11 @@ public final class RedisAwait implements Await {
         general.isRecovered();
     }
 
+    @Override
+    public void isAtRest() {
+        general.isAtRest();
+    }
+
     /** Waits until clients can read and write all keys. */
     public void isServed() {
         until("all keys are served", () -> redis.topology().servesAllSlots());

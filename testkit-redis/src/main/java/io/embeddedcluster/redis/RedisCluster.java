@@ -58,7 +58,7 @@ public final class RedisCluster extends ForwardingCluster {
 
     @Override
     public RedisAwait await() {
-        return new RedisAwait(this, ConditionAwait.of(List.of(ClusterParts.of(this)), this::describe));
+        return new RedisAwait(this, ConditionAwait.of(this));
     }
 
     /** {@return whether the servers are a Redis Cluster, in which each master has a part of the keys} */

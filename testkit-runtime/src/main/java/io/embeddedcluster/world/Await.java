@@ -22,6 +22,14 @@ public interface Await {
     void isRecovered();
 
     /**
+     * Waits until the faults are over, the clients are back, and the application makes no more progress.
+     * The application must have made no write, got no message and had no effect for 6 seconds, or for 11 seconds with RabbitMQ or JMS.
+     * Work that still goes on 10 seconds after this call and after the last fault counts as a heartbeat.
+     * The wait of a cluster sees only this cluster, and the wait of a world sees all clusters and links.
+     */
+    void isAtRest();
+
+    /**
      * Waits for any condition. The calling thread evaluates it every millisecond. In a worker of an exploration, it does so after each journal entry
      * and each effect, and at least every 250 ms.
      *

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.world.World;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -93,6 +97,10 @@ class DataSourcesTest {
         sql.update("insert into orders values ('hat')");
         assertThat(Sql.linkOf(world, link).rows("select item from orders").values())
                 .containsExactly("coat", "hat");
+        assertThat(JoinedWorld.of(world).links())
+                .filteredOn(each -> each.nodes().get(0).name().equals(link))
+                .map(each -> ClusterParts.of(each).adapter().values().orElseThrow())
+                .containsExactly(Map.of("table orders", List.of("coat", "hat")));
     }
 
     @Test

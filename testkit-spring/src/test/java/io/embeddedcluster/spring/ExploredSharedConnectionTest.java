@@ -49,7 +49,7 @@ class ExploredSharedConnectionTest {
     @Test
     void secondDeliveryIsAWitness() {
         assertThat(summary(OnceTestCase.class))
-                .contains("  violation: ", "MESSAGE of queue deposits came 4 times instead of 3", " 0 deadlines, ");
+                .contains("  violation: ", "MESSAGE of queue deposits has come again", " 0 deadlines, ");
     }
 
     @Test

@@ -53,6 +53,8 @@ class SqlExplorationTest {
                         server.newDatabase() + "&socketTimeout=" + (server == Server.POSTGRESQL ? "10" : "10000"),
                         "shop.mistake",
                         mistake.name(),
+                        "embeddedcluster.explore.also",
+                        "read-only",
                         "embeddedcluster.explore.fail",
                         "none",
                         "embeddedcluster.explore.except",
@@ -93,6 +95,21 @@ class SqlExplorationTest {
                         "The testkit has not created the database behind db")
                 .doesNotContain("serialization-failure", "Empty")
                 .doesNotContainPattern("passed: .*read-only \\[[^]]*3]");
+    }
+
+    @Test
+    void readOnlyComesOnlyOnRequest() {
+        assertThat(summary(
+                        ShopTestCase.class,
+                        Map.of(
+                                "shop.url",
+                                Server.POSTGRESQL.newDatabase(),
+                                "shop.mistake",
+                                Mistake.KEEPS_READ_ONLY_CONNECTION.name(),
+                                "embeddedcluster.explore.except",
+                                ONLY_STATEMENTS)))
+                .contains(" 0 deadlines", "To try it, set embeddedcluster.explore.also=read-only.")
+                .doesNotContain("read-only [");
     }
 
     @Test

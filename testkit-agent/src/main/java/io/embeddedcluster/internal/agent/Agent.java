@@ -43,7 +43,7 @@ public final class Agent {
     }
 
     /**
-     * Shows each call of some instance methods to a listener, which replaces the last listener.
+     * Shows each call of some instance methods to a listener.
      *
      * @param methods each with the full name of its class; a name stands for all overloads
      * @param listener gets the method and the objects among its first two arguments; must not throw
@@ -58,7 +58,7 @@ public final class Agent {
                     .filter(loaded -> changed.contains(loaded.getName()))
                     .toArray(Class<?>[]::new));
         }
-        return WatchedCalls::stop;
+        return () -> WatchedCalls.stop(listener);
     }
 
     /** Allows or forbids jumps of the clock. */
@@ -81,7 +81,7 @@ public final class Agent {
         Waiter.forget(Thread.currentThread());
     }
 
-    /** Lets a thread execute a task as soon as its present or next park or sleep has ended. An idle task takes the order back. */
+    /** Lets a thread execute a task as soon as its present or next park, sleep or wait on a monitor has ended. An idle task takes the order back. */
     public static void afterNextWait(Thread thread, Runnable task) {
         Waiter waiter = Waiter.of(thread);
         if (waiter != null) {
@@ -92,6 +92,11 @@ public final class Agent {
     /** {@return when the last wait of the present thread has begun} */
     public static long waitBeginNanos() {
         return Objects.requireNonNull(Waiter.of(Thread.currentThread())).waitBeginNanos;
+    }
+
+    /** {@return whether the last wait of the present thread has lasted until its deadline} */
+    public static boolean hasTimedOut() {
+        return Objects.requireNonNull(Waiter.of(Thread.currentThread())).hasTimedOut;
     }
 
     /** Hides some time from these classes, on the present thread. */

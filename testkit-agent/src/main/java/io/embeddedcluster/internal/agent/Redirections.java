@@ -20,6 +20,10 @@ final class Redirections extends MethodVisitor {
         "nanoTime", "currentTimeMillis", "getNanoTimeAdjustment", "sleep", "wait", "park", "unpark"
     };
 
+    /** This class of Reactor waits in steps of ten nanoseconds, so it never parks. */
+    static final String STEP_VERIFIER = "reactor/test/DefaultStepVerifierBuilder$DefaultVerifySubscriber";
+
+    private static final String LATCH = "java/util/concurrent/CountDownLatch";
     private static final String CLOCK = Type.getInternalName(SkippingClock.class);
     private static final String THREADS = Type.getInternalName(ThreadHooks.class);
     private static final String THREAD = "java/lang/Thread";
@@ -91,6 +95,12 @@ final class Redirections extends MethodVisitor {
     }
 
     private @Nullable Handle replacement(boolean isStatic, String owner, String name, String descriptor) {
+        if (type.getClassName().equals(STEP_VERIFIER)
+                && owner.equals(LATCH)
+                && name.equals("await")
+                && descriptor.startsWith("(J")) {
+            return hook(THREADS, "awaitWithoutSpinning", "(L" + LATCH + ";" + descriptor.substring(1));
+        }
         if (!isStatic) {
             return name.equals("wait") && WAITS.contains(descriptor)
                     ? hook(THREADS, "waitOn", "(Ljava/lang/Object;" + descriptor.substring(1))

@@ -99,7 +99,10 @@ final class Rewriter implements ClassFileTransformer {
 
     /** Looks only at the names of the members that the class uses, because few classes are concerned. */
     private static boolean isConcerned(ClassReader type) {
-        if (JdkPatches.concerns(type.getClassName()) || WatchedCalls.concerns(type.getClassName()) || isDriver(type)) {
+        if (JdkPatches.concerns(type.getClassName())
+                || WatchedCalls.concerns(type.getClassName())
+                || isDriver(type)
+                || type.getClassName().equals(Redirections.STEP_VERIFIER)) {
             return true;
         }
         for (int index = 1; index < type.getItemCount(); index++) {

@@ -6,9 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the time of a long fault out of the waits of a test. Only the classes that have waited read an earlier time, and only on the thread of the
- * test. So a client that the test calls agrees with its own threads. These classes have read no clock during their wait, so their time never runs
- * backwards.
+ * Takes the time until rest out of the waits of a test. Only the classes that have waited read an earlier time, and only on the thread of the
+ * test. So a client that the test calls agrees with its own threads.
  *
  * <p>Threading: the thread of the test; any thread can call {@link #lagNanos}.
  */

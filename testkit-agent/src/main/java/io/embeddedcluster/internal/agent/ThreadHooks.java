@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.agent;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Rewritten classes call these methods when a thread starts, sleeps, waits or parks. Threading: any thread. */
@@ -12,6 +13,7 @@ public final class ThreadHooks {
             Set.of("MasterPoller", "Read-Poller", "Write-Poller", "VirtualThread-unblocker");
 
     private static final int MOST_NANOS = 999_999;
+    private static final long LEAST_PARK_NANOS = 5 * SkippingClock.NANOS_PER_MILLI;
 
     private ThreadHooks() {}
 
@@ -65,13 +67,19 @@ public final class ThreadHooks {
                 for (long rest = timeoutNanos;
                         rest > 0;
                         rest = timeoutNanos - (SkippingClock.commonNanos() - beginNanos)) {
-                    waitOn(own, (rest - 1) / SkippingClock.NANOS_PER_MILLI + 1);
+                    waitOn(waiter, own, (rest - 1) / SkippingClock.NANOS_PER_MILLI + 1, 0);
                 }
             }
         } catch (InterruptedException withoutMessage) {
             throw new InterruptedException("sleep interrupted");
         }
         waiter.runTaskAfterWait();
+    }
+
+    /** Replaces a wait that is too short to park, and that its caller repeats. */
+    public static boolean awaitWithoutSpinning(CountDownLatch latch, long time, TimeUnit unit)
+            throws InterruptedException {
+        return latch.await(Math.max(unit.toNanos(time), LEAST_PARK_NANOS), TimeUnit.NANOSECONDS);
     }
 
     /** Replaces {@link Object#wait()}. */
@@ -92,6 +100,12 @@ public final class ThreadHooks {
             monitor.wait(millis, nanos);
             return;
         }
+        waitOn(waiter, monitor, millis, nanos);
+        waiter.runTaskAfterWait();
+    }
+
+    @SuppressWarnings("WaitNotInLoop") // the caller has the loop
+    private static void waitOn(Waiter waiter, Object monitor, long millis, int nanos) throws InterruptedException {
         long timeoutNanos =
                 Math.max(TimeUnit.MILLISECONDS.toNanos(millis), TimeUnit.MILLISECONDS.toNanos(millis) + nanos);
         Wait.OnMonitor wait = new Wait.OnMonitor(monitor, timeoutNanos == 0 ? Wait.ENDLESS : timeoutNanos);

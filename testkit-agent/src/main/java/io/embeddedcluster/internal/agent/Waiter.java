@@ -29,6 +29,9 @@ final class Waiter {
     /** When the last wait has begun. Only the thread itself uses this field. */
     long waitBeginNanos;
 
+    /** Whether the last wait has lasted until its deadline. Only the thread itself uses this field. */
+    boolean hasTimedOut;
+
     volatile @Nullable Runnable afterWait;
 
     private volatile @Nullable Wait wait;
@@ -106,6 +109,8 @@ final class Waiter {
     }
 
     synchronized void end() {
+        Wait ended = wait;
+        hasTimedOut = afterWait != null && ended != null && ended.remainingNanos(SkippingClock.commonNanos()) <= 0;
         wait = null;
     }
 

@@ -3,7 +3,9 @@ package io.embeddedcluster.internal.agent;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.MethodVisitor;
@@ -16,7 +18,7 @@ public final class WatchedCalls {
     private static final int SHOWN_ARGUMENTS = 2;
 
     private static volatile Set<String> methods = Set.of();
-    private static volatile @Nullable BiConsumer<String, List<Object>> listener;
+    private static final Map<BiConsumer<String, List<Object>>, Set<String>> LISTENERS = new ConcurrentHashMap<>();
 
     private WatchedCalls() {}
 
@@ -30,12 +32,12 @@ public final class WatchedCalls {
             }
         }
         methods = all;
-        listener = next;
+        LISTENERS.put(next, wanted);
         return classes;
     }
 
-    static void stop() {
-        listener = null;
+    static void stop(BiConsumer<String, List<Object>> listener) {
+        LISTENERS.remove(listener);
     }
 
     private static String classOf(String method) {
@@ -86,8 +88,10 @@ public final class WatchedCalls {
 
     /** A watched method calls this hook first. */
     public static void enters(String method, @Nullable Object first, @Nullable Object second) {
-        BiConsumer<String, List<Object>> present = listener;
-        if (present != null) {
+        for (Map.Entry<BiConsumer<String, List<Object>>, Set<String>> listener : LISTENERS.entrySet()) {
+            if (!listener.getValue().contains(method)) {
+                continue;
+            }
             List<Object> arguments = new ArrayList<>();
             if (first != null) {
                 arguments.add(first);
@@ -95,7 +99,7 @@ public final class WatchedCalls {
             if (second != null) {
                 arguments.add(second);
             }
-            present.accept(method, arguments);
+            listener.getKey().accept(method, arguments);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper;
 
+import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.judge.promise.TermStarted;
@@ -320,6 +321,11 @@ public final class QuorumServer {
     /** {@return the tree as text, one line per znode} */
     public String znodes() {
         return ZnodeText.of(state.tree());
+    }
+
+    /** {@return the data of the persistent znodes, without some paths} */
+    public StoredValues values(Predicate<String> isLeftOut) {
+        return ZnodeValues.of(state.tree(), isLeftOut);
     }
 
     /** {@return the state of this server for a failure report, in several lines} */

@@ -27,7 +27,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 @EmbeddedCluster(topics = @Topic(name = "orders"))
 class PoolKeepsReadOnlyConnections extends Entry {
 
-    @ExploreTest
+    @ExploreTest(also = "read-only")
     void eachOrderIsShipped(World world, KafkaProducer<String, String> shop) throws Exception {
         SqlLink db = Sql.postgres(world, "db", "create table shipments (order_id varchar(20) primary key)");
         world.application("shipper", 1, instance -> {

@@ -35,7 +35,7 @@ class ExplorationResultTest {
                                 + " because the test has no world.application; the link db, because no client has used it.");
         assertThat(summary(results))
                 .contains(
-                        "\nNote: after lose-answer at the middle INCR of key count, INCR of key count was handled 2 times instead of once.\n");
+                        "\nNote: after lose-answer at the middle INCR of key count, key count has \"2\", and \"1\" without faults (wrong).\n");
         assertThat(failures(run(CarelessTestCase.class, FAIL + "violation,note")))
                 .singleElement()
                 .asString()
@@ -151,6 +151,9 @@ class ExplorationResultTest {
 
     @Test
     void wrongSettingsAreRefused() {
+        assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.also=readonly"))
+                        .get(0))
+                .hasMessageContaining("also: [readonly] (expected: some of [read-only]");
         assertThat(failures(run(CarelessTestCase.class, FAIL + "always")).get(0))
                 .hasMessageContaining("fail: always (expected: ");
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=a,,b"))

@@ -68,7 +68,7 @@ class ExploreTestTest {
                                                         "Fault: just after INCR of key count (call 1), the answer of redis-1 was lost with its connection."),
                                         line -> assertThat(line)
                                                 .isEqualTo(
-                                                        "Cause: this run differs from the runs without faults: INCR of key count was handled 2 times instead of once."),
+                                                        "Cause: this run differs from the runs without faults: key count has \"2\", and \"1\" without faults (wrong); a server has executed INCR of key count more often."),
                                         line -> assertThat(line).isEmpty(),
                                         line -> assertThat(line).startsWith("To repeat it"),
                                         line -> assertThat(line).isEmpty(),
@@ -110,9 +110,7 @@ class ExploreTestTest {
     @Test
     void causeNamesTheWriteThatAKillHasLeftBehind() {
         assertThat(summary(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", ONLY_WARN)))
-                .contains(
-                        "SET of key mark with an empty answer came once instead of never",
-                        "Steps of worker before the fault: SET of key mark.");
+                .contains("list done lacks \"coat\" (lost)", "Steps of worker before the fault: SET of key mark.");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -252,9 +250,9 @@ class ExploreTestTest {
         assertThat(failures(direct)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
         assertThat(failures(asValue)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(asValue)).contains("does not prove a bug: lose-answer [1]");
+        assertThat(summary(asValue)).contains("no rule shows a bug: lose-answer [1]");
         assertThat(failures(hasty)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(hasty)).contains("failed before the application could recover: outage [1]");
+        assertThat(summary(hasty)).contains("failed, and no rule shows a bug: outage [1]");
     }
 
     private static boolean isWithoutResult(Throwable failure) {
@@ -346,7 +344,7 @@ class ExploreTestTest {
         EngineExecutionResults results = run(ClosingTestCase.class, WITHOUT_WORKERS);
 
         assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(results)).contains("failed before the application could recover: very-late-answer [1]");
+        assertThat(summary(results)).contains("failed, and no rule shows a bug: very-late-answer [1]");
     }
 
     @EmbeddedRedis(cluster = false)

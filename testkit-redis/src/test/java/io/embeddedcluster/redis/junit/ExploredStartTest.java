@@ -11,6 +11,7 @@ import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class ExploredStartTest {
     void startThatSwallowsItsErrorIsFound() {
         assertThat(explore(SilentTestCase.class))
                 .contains(
-                        " 1 violation, ",
+                        " 1 deadline, ",
                         "at(\"START by gate\").onCall(1).inject(\"outage\")",
                         "gate-1 has not come to any server");
     }
@@ -45,7 +46,7 @@ class ExploredStartTest {
     @Test
     void startBeforeTheTestMethodGetsFaultsToo() {
         assertThat(explore(EarlyTestCase.class))
-                .contains(" 1 violation, ", "give the first @BeforeEach method a parameter World world");
+                .contains(" 1 deadline, ", "give the first @BeforeEach method a parameter World world");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -77,7 +78,7 @@ class ExploredStartTest {
         @ExploreTest
         void test(World world) {
             start(world, false);
-            assertThat(blocked).contains("card-4");
+            Awaitility.await().until(() -> blocked.contains("card-4"));
         }
     }
 
@@ -85,7 +86,7 @@ class ExploredStartTest {
         @ExploreTest
         void test(World world) {
             start(world, true);
-            assertThat(blocked).contains("card-4");
+            Awaitility.await().until(() -> blocked.contains("card-4"));
         }
     }
 
@@ -97,7 +98,7 @@ class ExploredStartTest {
 
         @ExploreTest
         void test() {
-            assertThat(blocked).contains("card-4");
+            Awaitility.await().until(() -> blocked.contains("card-4"));
         }
     }
 }

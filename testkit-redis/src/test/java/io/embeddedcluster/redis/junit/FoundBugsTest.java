@@ -37,7 +37,7 @@ import redis.clients.jedis.params.SetParams;
 @Tag("comparison")
 class FoundBugsTest {
     private static final String ONLY_LOST_ANSWERS =
-            "embeddedcluster.explore.except=close,late,outage,request,restart,loading,then,GET";
+            "embeddedcluster.explore.except=close,late,outage,request,restart,loading,then,GET,alive";
 
     private static String explore(Class<?> testCase) {
         return summary(run(testCase, ONLY_WARN, ONLY_LOST_ANSWERS));
@@ -84,11 +84,12 @@ class FoundBugsTest {
     @ValueSource(classes = {HeartbeatTestCase.class, OwnExceptionTestCase.class})
     void doubleCountIsAViolation(Class<?> testCase) {
         assertThat(explore(testCase))
-                .contains(" 1 violation, 0 deadlines, ", "INCR of key count was handled 2 times instead of once");
+                .contains(" 1 violation, 0 deadlines, ", "key count has \"2\", and \"1\" without faults (wrong)");
     }
 
     static class HeartbeatTestCase extends Shop {
-        @ExploreTest(except = "SET")
+
+        @ExploreTest
         void test(RedisCluster redis) {
             every(Duration.ofMillis(200), client -> client.set("alive", "yes"));
             counts(redis);
@@ -108,20 +109,22 @@ class FoundBugsTest {
 
     @Test
     void lockThatRefusesItsOnlyClientIsAViolation() {
-        assertThat(explore(LockTestCase.class))
-                .contains(" 1 violation, ", "SET of key lock with an empty answer came once instead of never");
+        assertThat(explore(LockTestCase.class)).contains(" 1 violation, ", "and then a further write of this kind");
     }
 
     static class LockTestCase extends Shop {
         @ExploreTest(except = "DEL")
         void test(RedisCluster redis) {
-            retrying(
-                    redis,
-                    client -> assertThat(client.set(
-                                    "lock", "me", SetParams.setParams().nx().ex(30)))
-                            .as("held by another")
-                            .isNotNull());
+            assertThat(lock()).as("held by another").isTrue();
             retrying(redis, client -> client.del("lock"));
+        }
+
+        private boolean lock() {
+            try (Jedis client = connect()) {
+                return client.set("lock", "me", SetParams.setParams().nx().ex(30)) != null;
+            } catch (JedisException failed) {
+                return lock();
+            }
         }
     }
 
@@ -209,11 +212,11 @@ class FoundBugsTest {
     @Test
     void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
         assertThat(summary(run(SurplusTestCase.class, ONLY_WARN)))
-                .contains("  violation: kill-instance-after [2]", "EFFECT shipped came 5 times instead of 3");
-        assertThat(summary(run(HastyTestCase.class, ONLY_WARN)))
                 .contains(
-                        " 0 violations, 0 deadlines, ",
-                        "the application still worked after the test had judged: kill-instance-after");
+                        "  violation: kill-instance-after [2]",
+                        "list shipped has 5 values, and 3 without faults (doubled)");
+        assertThat(summary(run(HastyTestCase.class, ONLY_WARN)))
+                .contains(" 0 violations, 0 deadlines, ", "passed: kill-instance-after [1, 2, 3]");
     }
 
     /** After each start, the worker ships all orders. */
@@ -292,9 +295,7 @@ class FoundBugsTest {
     @Test
     void waitThatEndsWhileTheTestkitHoldsTheTestIsNoViolation() {
         assertThat(summary(run(ImpatientTestCase.class, ONLY_WARN)))
-                .contains(
-                        " 0 violations, 0 deadlines, ",
-                        "the application still worked after the test had judged: kill-instance-after");
+                .contains(" 0 violations, 0 deadlines, ", "passed: kill-instance-after [1, 2, 3]");
     }
 
     /** The test allows duplicates. But after a kill, the worker still works at the end of the wait. */

@@ -33,7 +33,7 @@ import redis.clients.jedis.params.SetParams;
 
 /** A correct application is not blamed, and the summary gives the true reason for each case without a result. */
 @Timeout(600)
-@Tag("comparison")
+@Tag("slow")
 class NoFalseAlarmTest {
     private static final String NO_PAIRS = "embeddedcluster.explore.except=then";
 
@@ -44,29 +44,14 @@ class NoFalseAlarmTest {
     }
 
     @Test
-    void slowSweeperPassesIfTheTestWaitsForItAndIsUnknownOtherwise() {
-        assertThat(summaryOfGreen(PatientTestCase.class)).containsPattern("passed: .*lose-answer \\[1, 2, 3]");
-        // No sweep saves an order in time, so the exploration fails for lack of a judged case.
-        assertThat(summary(run(ImpatientTestCase.class, NO_PAIRS)))
-                .contains(
-                        " 0 violations, 0 deadlines, ",
-                        "the application still worked after the test had judged: lose-answer");
-    }
-
-    static class PatientTestCase extends Shop {
-        @ExploreTest(except = {"restart", "LREM", "key open", "late", "close", "loading"})
-        void test(RedisCluster redis) {
-            moveAndShip(Duration.ofSeconds(55));
-            redis.await()
-                    .atMost(Duration.ofMinutes(2))
-                    .until("all orders are shipped", () -> shipped.containsAll(ORDERS));
-        }
+    void slowSweeperPassesAlthoughTheTestWaitsLess() {
+        assertThat(summaryOfGreen(ImpatientTestCase.class)).contains("passed: lose-answer [1, 2, 3]");
     }
 
     static class ImpatientTestCase extends Shop {
         @ExploreTest(except = {"restart", "LREM", "key open", "late", "close", "loading", "outage"})
         void test(RedisCluster redis) {
-            moveAndShip(Duration.ofSeconds(30));
+            moveAndShip(Duration.ofSeconds(55));
             redis.await()
                     .atMost(Duration.ofSeconds(10))
                     .until("all orders are shipped", () -> shipped.containsAll(ORDERS));
@@ -96,7 +81,7 @@ class NoFalseAlarmTest {
     @Test
     void honestErrorAfterTheTimeoutOfAClientIsNoDeadline() {
         assertThat(summary(run(SlowErrorTestCase.class, NO_PAIRS)))
-                .contains(" 0 violations, 0 deadlines, ", "the fault reached the test's own call: lose-answer");
+                .contains(" 0 violations, 0 deadlines, ", "failed, and no rule shows a bug: lose-answer");
     }
 
     /** Redisson waits three seconds for an answer. */
@@ -126,7 +111,7 @@ class NoFalseAlarmTest {
 
     @Test
     void serviceMayReturnFalseAndUnlock() {
-        assertThat(summaryOfGreen(UnlockingTestCase.class)).contains("the history does not prove a bug: ");
+        assertThat(summaryOfGreen(UnlockingTestCase.class)).contains("failed, and no rule shows a bug: ");
     }
 
     static class UnlockingTestCase extends Shop {
@@ -153,8 +138,7 @@ class NoFalseAlarmTest {
 
     @Test
     void timeoutThatIsShorterThanAFaultIsNoDeadline() {
-        assertThat(summaryOfGreen(TimeoutTestCase.class))
-                .contains("failed before the application could recover: outage [1]");
+        assertThat(summaryOfGreen(TimeoutTestCase.class)).containsPattern("passed: .* outage \\[1]");
     }
 
     static class TimeoutTestCase extends Shop {
@@ -209,7 +193,7 @@ class NoFalseAlarmTest {
         assertThat(summaryOfGreen(DeadLetterTestCase.class))
                 .contains(
                         "the application moved a message to another place: answer-loading",
-                        "RPUSH of key dead was handled once instead of never.");
+                        "RPUSH of key dead has 1 message, and 0 without faults (moved).");
     }
 
     static class DeadLetterTestCase extends Shop {
@@ -230,6 +214,7 @@ class NoFalseAlarmTest {
     }
 
     @RepeatedTest(20)
+    @Tag("comparison")
     void faultIsNotBlamedForATestThatFailsInAFifthOfItsRuns() {
         assertThat(failures(run(FlakyTestCase.class, NO_PAIRS)))
                 .noneMatch(failure -> String.valueOf(failure.getMessage()).contains("\nFault: "));

@@ -47,6 +47,9 @@ public record FaultType(
     /** The same if a client has been silent for some time. */
     public static final String IDLE = "IDLE_TIME";
 
+    /** Only some deployments can meet these faults, so a plan has them only if the user asks for them. */
+    public static final List<String> ON_REQUEST = List.of("read-only");
+
     /** When the fault comes. */
     public enum Side {
         /** The server has not seen the request yet, or the effect has not happened yet. */
@@ -77,10 +80,11 @@ public record FaultType(
         SUITS_IDLE_TIME,
         /** The fault outlasts the waits of a test. So an exploration needs skipped time for it, and stops the clock of these waits. */
         LASTS_LONG,
-        /** No client can work during this long fault, so an exploration also holds the thread of the test. */
+        /** No client can work during this long fault, so the test must not go on with its own work either. */
         HOLDS_TEST,
-        /** No plan has this fault. It replaces a longer fault that has used up the wait of a test. */
-        ONLY_IN_DOUBT,
+        /** Only a plan in real time has this fault, because there a longer fault can use up the wait of a test. */
+        ONLY_IN_REAL_TIME,
+
         /** The fault has no moment. */
         ONLY_IN_SCHEDULES
     }

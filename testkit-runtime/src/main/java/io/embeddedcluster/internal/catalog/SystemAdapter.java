@@ -110,9 +110,9 @@ public class SystemAdapter {
         return List.of();
     }
 
-    /** {@return the methods that show the sender of a message if the test and the application share a client} Threading: any thread. */
+    /** {@return the methods with which a thread sends a message, receives a message, or waits for a message} Threading: any thread. */
     public ClientCalls clientCalls() {
-        return new ClientCalls(Map.of(), Set.of());
+        return new ClientCalls(Map.of(), Set.of(), Set.of());
     }
 
     /**
@@ -141,11 +141,6 @@ public class SystemAdapter {
     /** {@return whether the answer to a request shows that an application without effects makes progress} Threading: any thread. */
     public boolean showsProgress(String api) {
         return role(api) != RequestRole.CONFIRMS && role(api) != RequestRole.READS;
-    }
-
-    /** {@return whether a repetition of a request certainly leaves the same data} Threading: any thread. */
-    public boolean isIdempotent(EdgeRequest request) {
-        return awaitsCommit(request);
     }
 
     /** {@return whether a write counts only after a commit, so that its repetition doubles nothing} Threading: any thread. */
@@ -178,11 +173,6 @@ public class SystemAdapter {
         return Optional.empty();
     }
 
-    /** {@return how many keys of the running servers have expired; 0 if the engine does not know it} */
-    public long expiredCount() {
-        return 0;
-    }
-
     /** Ends one {@link #presence} at once, as the servers would do after their timeout. Does nothing if the engine cannot do this. */
     public void expire(EdgeRequest request) {}
 
@@ -207,6 +197,16 @@ public class SystemAdapter {
     /** {@return the counts of each topic and queue of the application, under a name such as {@code topic orders}; empty if only the requests are known} */
     public Map<String, MessageCounts> messageCounts() {
         return Map.of();
+    }
+
+    /**
+     * Returns the lasting data of the application: for each place, such as {@code table orders}, its values in any order. The map is empty if the
+     * engine cannot look inside. The call changes nothing, never throws, and has a deadline for each wait.
+     *
+     * @return empty if the data cannot be read now, or has more places than {@link StoredValues} takes
+     */
+    public Optional<Map<String, List<String>>> values() {
+        return Optional.of(Map.of());
     }
 
     /**

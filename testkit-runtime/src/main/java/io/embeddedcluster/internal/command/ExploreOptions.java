@@ -8,8 +8,8 @@ import io.embeddedcluster.internal.explore.EarlierResults;
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
-import io.embeddedcluster.internal.explore.PlanException;
 import io.embeddedcluster.internal.explore.ResultFiles;
+import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.overview.Overview;
 import io.embeddedcluster.internal.report.FileName;
@@ -65,6 +65,13 @@ final class ExploreOptions {
             scope = ScopeType.INHERIT,
             description = "A part of the name of faults or moments to leave out; repeatable.")
     private List<String> except = new ArrayList<>();
+
+    @Option(
+            names = "--also",
+            paramLabel = "<fault>",
+            scope = ScopeType.INHERIT,
+            description = "A fault that only some deployments have, such as read-only; repeatable.")
+    private List<String> also = new ArrayList<>();
 
     @Option(
             names = "--fail",
@@ -140,6 +147,7 @@ final class ExploreOptions {
                         .or(() -> JvmSettings.value(key)),
                 test.ofWorld.seed,
                 except,
+                also,
                 Objects.requireNonNullElse(parallelism, 1),
                 acceptedFinds());
     }

@@ -36,6 +36,7 @@ public final class SettingNames {
             "embeddedcluster.dropIn",
             "embeddedcluster.engine",
             "embeddedcluster.explore",
+            "embeddedcluster.explore.also",
             "embeddedcluster.explore.except",
             "embeddedcluster.explore.fail",
             "embeddedcluster.explore.seconds",

@@ -25,6 +25,10 @@ public final class CauseCheck {
     public static final String DOUBLED = "doubled-effect";
 
     private static final String UNMATCHED = "unmatched-effect";
+    private static final String REORDERED = "reordered-effect";
+
+    /** The names of the findings that no lost or doubled message explains. */
+    public static final Set<String> WRONG_WITH_ANY_INPUT = Set.of(UNMATCHED, REORDERED, "aborted-effect");
 
     private final EffectQuery query;
 
@@ -250,7 +254,7 @@ public final class CauseCheck {
                 unmatched(work.effect(), work.equal().doubt());
             } else if (ahead.micros() > cause.micros()) {
                 add(
-                        "reordered-effect",
+                        REORDERED,
                         Finding.Status.BROKEN,
                         had(cause.name()) + " after " + RecordText.quoted(ahead.name()) + ", but it came first into "
                                 + cause.source(),

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.config.SavedText;
+import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.moment.MomentNames;
 import java.io.BufferedReader;
 import java.io.IOException;

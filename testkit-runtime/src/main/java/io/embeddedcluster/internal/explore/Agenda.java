@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Plan;
 import io.embeddedcluster.internal.moment.LaterMoments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.time.Duration;
@@ -118,7 +120,7 @@ final class Agenda {
     }
 
     /** Takes note of the first run of a case. */
-    void learn(Case tried, CaseResult result, Optional<Observed> run) {
+    void learn(Case tried, CaseResult result, Optional<RunReport> run) {
         hasFind |= result.result().isFind();
         run.ifPresent(observed -> {
             Stream<String> errorPaths =

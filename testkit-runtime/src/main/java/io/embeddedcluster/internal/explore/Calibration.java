@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.rest.Hold;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,7 +44,7 @@ final class Calibration {
 
         Baselines baselines() {
             return new Baselines(
-                    first.baseline().orElseThrow(), second.baseline().orElseThrow());
+                    first.baseline().orElseThrow(), second.baseline().orElseThrow(), Hold.NONE);
         }
     }
 

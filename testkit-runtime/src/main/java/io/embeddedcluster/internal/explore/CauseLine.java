@@ -3,8 +3,9 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.explore.cause.Overtaking;
 import io.embeddedcluster.internal.explore.cause.StepsAroundFault;
-import io.embeddedcluster.internal.explore.cause.UsualSteps;
+import io.embeddedcluster.internal.explore.state.Difference;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.Step;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.world.Instance;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,38 +80,33 @@ final class CauseLine {
                 + " from the runs without faults: " + String.join("; ", differences);
     }
 
-    /** The most telling differences come first. */
+    /** The state says what is wrong, and the rest says why. */
     private Stream<String> differences() {
-        Differences all = failed.differences();
-        UsualSteps usual = all.baselines().usualSteps();
-        boolean lacksReason = reason.isEmpty();
-        boolean lacksStory = lacksReason && all.newFindings().isEmpty();
-        boolean hasWaited = failed.hasWaited();
-        Optional<StepsAroundFault> ofInstance = firstHit().flatMap(this::ofInstance);
-        Optional<String> secondWriter = usual.secondWriter(steps).filter(any -> !hasWaited);
+        Optional<String> endOfWrites = firstHit().flatMap(this::ofInstance).flatMap(StepsAroundFault::endOfWrites);
         return Stream.of(
+                        only(
+                                reason.isEmpty(),
+                                failed.differences().stream()
+                                        .limit(MOST_FINDINGS)
+                                        .map(Difference::toString)),
                         deaths.stream().limit(1),
-                        only(lacksReason, findings()),
+                        only(reason.isEmpty(), findings()),
                         firstRefusal().stream(),
                         silentStart().stream(),
-                        only(hasWaited || secondWriter.isPresent(), all.newFacts().stream()),
-                        only(lacksStory && hasWaited, ofInstance.flatMap(StepsAroundFault::endOfWrites).stream()),
-                        secondWriter.stream(),
-                        all.newSteps().stream().limit(MOST_FINDINGS),
-                        all.newDestinations().stream(),
-                        only(lacksReason, all.wrongEffects().stream()),
-                        only(!hasWaited, failed.times().zombieEffect().stream()),
-                        lacksReason ? oddMessage().stream() : Stream.<String>empty(),
-                        only(
-                                lacksStory
-                                        && hasWaited
-                                        && firstHit()
-                                                .filter(Hit::withholdsAnswerToWrite)
-                                                .isPresent(),
-                                ofInstance.flatMap(usual::otherSuccessor).stream()),
-                        only(hasWaited, all.backlogs().stream()),
-                        only(lacksReason, all.otherNumbers(kindsOfHits()).stream()))
+                        only(failed.hasWaited() || failed.differences().isEmpty(), newFacts()),
+                        only(reason.isEmpty() && failed.hasWaited(), endOfWrites.stream()))
                 .flatMap(some -> some);
+    }
+
+    /** {@return what the servers know only in this run} */
+    private Stream<String> newFacts() {
+        Set<String> usual = failed.times()
+                .baselines()
+                .both()
+                .flatMap(run -> run.traces().facts().stream())
+                .map(Occurrence::general)
+                .collect(Collectors.toSet());
+        return failed.traces().facts().stream().filter(fact -> !usual.contains(Occurrence.general(fact)));
     }
 
     private static Stream<String> only(boolean isWanted, Stream<String> differences) {
@@ -138,7 +135,7 @@ final class CauseLine {
 
     private boolean hasNewEmptyAnswer(String write, Hit hit) {
         String kind = StepLog.Form.EMPTY_ANSWER.kindOf(write);
-        return failed.differences().baselines().most(run -> run.atRest().count(kind)) == 0
+        return failed.times().baselines().most(run -> run.atRest().count(kind)) == 0
                 && failed.times().log().kinds().stream()
                         .anyMatch(known -> known.name().equals(kind) && known.cameAfter(hit.nanos()));
     }
@@ -156,10 +153,6 @@ final class CauseLine {
 
     private Optional<Hit> firstHit() {
         return failed.times().hits().findFirst();
-    }
-
-    private List<String> kindsOfHits() {
-        return failed.times().hits().flatMap(hit -> hit.steps().stream()).toList();
     }
 
     private StepsAroundFault ofApplication(Hit hit) {
@@ -182,21 +175,9 @@ final class CauseLine {
         return steps.stream().filter(isWanted).toList();
     }
 
-    /** This question reads all logs and the whole history. If the test has waited for a lost message, a doubled message would lead away from the loss. */
-    private Optional<String> oddMessage() {
-        Differences all = failed.differences();
-        return all.baselines()
-                .usualWays()
-                .oddMessage(
-                        Traces.stories(failed.trial().world()),
-                        failed.hasWaited() && all.traces().hasLoss() ? List.of() : all.steadyPlaces(),
-                        all.emptierPlaces(),
-                        all.newFindings());
-    }
-
     /** The findings about a message that the failure names come first. */
     private Stream<String> findings() {
-        return failed.differences().newFindings().stream()
+        return failed.findings().values().stream()
                 .sorted(Comparator.comparing((String story) -> Pattern.compile("\"([^\"]+)\"")
                         .matcher(story)
                         .results()

@@ -15,9 +15,20 @@ final class CoarseClock implements AutoCloseable {
 
     private static final Duration LEAST_JUMP = Duration.ofMillis(25);
 
-    /** @param idleTime must not wait or throw, because the agent asks before each jump */
-    CoarseClock(Supplier<Duration> idleTime) {
-        SkippedTime.jumpAtLeast(() -> idleTime.get().compareTo(LONG_IDLE) > 0 ? LEAST_JUMP.toNanos() : 0);
+    /** No timer of the usual recoveries is left after this rest, so the jumps can be longer still. */
+    private static final Duration LONG_REST = Duration.ofSeconds(12);
+
+    private static final Duration LEAST_JUMP_AT_REST = Duration.ofMillis(100);
+
+    /**
+     * The agent asks before each jump, so the suppliers must not wait or throw.
+     *
+     * @param restTime the part of the idle time that follows the end of all faults
+     */
+    CoarseClock(Supplier<Duration> idleTime, Supplier<Duration> restTime) {
+        SkippedTime.jumpAtLeast(() -> idleTime.get().compareTo(LONG_IDLE) <= 0
+                ? 0
+                : (restTime.get().compareTo(LONG_REST) > 0 ? LEAST_JUMP_AT_REST : LEAST_JUMP).toNanos());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.host.RandomStreams;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,14 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Plan;
+import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.report.Album;
+import io.embeddedcluster.internal.rest.Hold;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +77,7 @@ public record Exploration(
                 + Summary.number(plan.cases().size(), "case") + ", "
                 + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
         warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
+        Hold hold = skipsTime ? Rehearsal.findHold(runs, calibrated.way().runner(), baselines) : Hold.NONE;
         Agenda agenda = new Agenda(
                 plan,
                 earlier,
@@ -79,14 +86,14 @@ public record Exploration(
                         && (second.isOnErrorPath() || !spec.endsWithPlan())
                         && isWanted(pair));
         Album album = new Album(calibrated.second().page());
-        Search search = new Search(this, agenda, calibrated.way(), baselines, runs, album, beginNanos);
+        Search search = new Search(this, agenda, calibrated.way(), baselines.with(hold), runs, album, beginNanos);
         search.run();
         List<Summary.Row> rows = Stream.of(
                         plan.cases().stream().map(planned -> earlier.row(planned, search.result(planned))),
                         agenda.beyondPlan().stream()
                                 .map(further -> earlier.row(further, search.result(further)))
                                 .filter(row -> row.result() != Result.NOT_TRIED || row.triedAgo() > 0),
-                        Plan.spared(baselines.moments()).stream()
+                        Plan.spared(Plan.planned(baselines.moments(), skipsTime)).stream()
                                 .filter(this::isWantedInShard)
                                 .map(planned -> earlier.row(planned, CaseResult.of(Result.SPARED, ""))))
                 .flatMap(some -> some)
@@ -95,6 +102,14 @@ public record Exploration(
                         warning.stream(),
                         runs.reasonToStop().stream(),
                         calibrated.remark().stream(),
+                        Stream.of("The test fails if it looks only at rest, so the testkit holds it "
+                                        + (hold.equals(Hold.NONE) ? "in no wait." : "only in its last wait."))
+                                .filter(any -> skipsTime && hold.scope() != Hold.Scope.EACH_WAIT),
+                        unrequested()
+                                .filter(name -> whole.all()
+                                        .anyMatch(planned -> planned.faults().equals(name)))
+                                .map(name -> "Only some deployments have the fault " + name + ". To try it, set "
+                                        + ExplorationSpec.ALSO + "=" + name + "."),
                         workers.stream().flatMap(given -> given.remark().stream()),
                         RunData.remarkOnUnrestored(
                                 workers.map(Workers::unrestored).orElse(List.of()))
@@ -135,8 +150,15 @@ public record Exploration(
         return spec.shard().has(planned) && isWanted(planned);
     }
 
+    private Stream<String> unrequested() {
+        return FaultType.ON_REQUEST.stream().filter(name -> !spec.also().contains(name));
+    }
+
     private boolean isWanted(Case planned) {
-        return Stream.concat(spec.except().stream(), spec.exceptAnywhere().stream())
-                .noneMatch(name -> Plan.isNamed(planned, name));
+        return unrequested()
+                        .noneMatch(name -> planned.aims().stream()
+                                .anyMatch(aim -> aim.fault().equals(name)))
+                && Stream.concat(spec.except().stream(), spec.exceptAnywhere().stream())
+                        .noneMatch(name -> Plan.isNamed(planned, name));
     }
 }

@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.explore.plan.Shard;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +17,11 @@ import java.util.stream.Stream;
  * @param seed 0 for a random seed
  * @param except parts of the names of faults and moments to leave out
  * @param exceptAnywhere the same for all tests of a build, so one test need not have these faults and moments
+ * @param also the names of the faults that come only on request
  * @param parallelism how many cases can run at the same time outside of workers
  * @param endsAtFirstFind for the demo and the corpus
  * @param endsWithPlan whether the search leaves out the cases for the time that is left
+ * @param records the file for each {@link SavedCase}
  */
 public record ExplorationSpec(
         String test,
@@ -24,12 +29,14 @@ public record ExplorationSpec(
         long seed,
         List<String> except,
         List<String> exceptAnywhere,
+        List<String> also,
         Shard shard,
         int parallelism,
         boolean endsAtFirstFind,
         boolean endsWithPlan,
         Failures failures,
-        AcceptedFinds accepted) {
+        AcceptedFinds accepted,
+        Optional<Path> records) {
 
     /** The setting for the limit, in seconds. */
     public static final String SECONDS = "embeddedcluster.explore.seconds";
@@ -39,6 +46,12 @@ public record ExplorationSpec(
 
     /** The setting for {@link #exceptAnywhere}, with commas between them. */
     public static final String EXCEPT = "embeddedcluster.explore.except";
+
+    /** The setting for {@link #also}, with commas between the names. */
+    public static final String ALSO = "embeddedcluster.explore.also";
+
+    /** The key with which the corpus asks for {@link #records}. It is no setting of users. */
+    public static final String RECORDS = "io.embeddedcluster.internal.explore.records";
 
     /** The setting for the {@link Failures}. */
     public static final String FAIL = "embeddedcluster.explore.fail";
@@ -64,12 +77,14 @@ public record ExplorationSpec(
                 seed,
                 except,
                 List.of(),
+                List.of(),
                 Shard.WHOLE,
                 1,
                 endsAtFirstFind,
                 true,
                 Failures.DEFAULT,
-                AcceptedFinds.NONE);
+                AcceptedFinds.NONE,
+                Optional.empty());
     }
 
     /**
@@ -83,6 +98,7 @@ public record ExplorationSpec(
             Function<String, Optional<String>> settings,
             long seed,
             List<String> except,
+            List<String> also,
             int parallelism,
             AcceptedFinds accepted) {
         return new ExplorationSpec(
@@ -91,12 +107,26 @@ public record ExplorationSpec(
                 seed,
                 except,
                 settings.apply(EXCEPT).map(ExplorationSpec::names).orElse(List.of()),
+                also(also, settings.apply(ALSO).orElse("")),
                 settings.apply(SHARD).map(Shard::parse).orElse(Shard.WHOLE),
                 parallelism,
                 settings.apply(FIRST_FIND).isPresent(),
                 Boolean.getBoolean(ONLY_PLAN) && settings.apply(BEYOND_PLAN).isEmpty(),
                 settings.apply(FAIL).map(Failures::parse).orElse(Failures.DEFAULT),
-                accepted);
+                accepted,
+                settings.apply(RECORDS).map(Path::of));
+    }
+
+    private static List<String> also(List<String> ofTest, String setting) {
+        List<String> names = Stream.concat(
+                        ofTest.stream(),
+                        Stream.of(setting.split(",")).map(String::strip).filter(name -> !name.isEmpty()))
+                .toList();
+        if (!FaultType.ON_REQUEST.containsAll(names)) {
+            throw new IllegalArgumentException("also: " + names + " (expected: some of " + FaultType.ON_REQUEST
+                    + "; each other fault is in the plan already)");
+        }
+        return names;
     }
 
     private static List<String> names(String list) {

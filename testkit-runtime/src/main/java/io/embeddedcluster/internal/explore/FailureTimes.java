@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.StepLog;
@@ -11,7 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,18 +21,13 @@ import java.util.stream.Stream;
  * @param nanos when the test has failed, as {@link System#nanoTime} has it
  * @param fired the faults that have come, oldest first
  * @param reconnectPause of the usual clients
- * @param releaseNanos as in {@link HeldTest}
+ * @param quiet for which the application had been at rest, less the time for which the testkit has held the test
  */
 record FailureTimes(
-        long nanos,
-        List<ArmedFault> fired,
-        StepLog log,
-        Baselines baselines,
-        Duration reconnectPause,
-        OptionalLong releaseNanos) {
+        long nanos, List<ArmedFault> fired, StepLog log, Baselines baselines, Duration reconnectPause, Duration quiet) {
 
     /** An error of a fault reaches a test sooner than this, even if a client first runs into its timeout of two seconds. */
-    static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
 
     Stream<Hit> hits() {
         return fired.stream().flatMap(fault -> fault.hit().stream());
@@ -53,11 +49,6 @@ record FailureTimes(
         return Duration.ofNanos(Math.max(0, nanos - earlierNanos));
     }
 
-    Duration stall() {
-        Duration waited = releaseNanos.isPresent() ? until(releaseNanos.getAsLong()) : sinceRecovery();
-        return Collections.min(List.of(sinceRecovery(), sinceProgress(), waited, sinceRepeatedRead()));
-    }
-
     /** A client can keep a read until it has connected again. The test has spent this time in a call, and not in a wait. */
     private Duration sinceRepeatedRead() {
         return hits().filter(hit -> hit.occurrence().role() == RequestRole.READS)
@@ -72,52 +63,18 @@ record FailureTimes(
                 .orElseGet(this::sinceFault);
     }
 
-    boolean hasResumed() {
-        return sinceProgress().compareTo(sinceRecovery()) < 0;
-    }
-
-    /** A step is progress if it brings the run nearer to a run without faults. So a heartbeat or a loop soon stops to count. */
-    private Duration sinceProgress() {
-        Stream<Duration> sinceSteps = work().flatMap(kind ->
-                        kind.firstNanos().stream().limit(usualCount(kind)).filter(time -> time - nanos <= 0))
-                .map(this::until);
-        return Stream.concat(Stream.of(sinceFault()), sinceSteps)
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
-    }
-
-    /** {@return how long after the fault and the last progress the test has begun a read with which it also ends without faults; empty if it has not} */
-    Optional<Duration> pauseBeforeFinalRead() {
-        long progressNanos = nanos - sinceProgress().toNanos();
-        List<String> finalReads = baselines.second().atEnd().finalReads();
-        return log.kinds().stream()
-                .filter(kind -> finalReads.contains(kind.moment()))
-                .map(kind -> kind.firstNanos().get(0))
-                .filter(first -> first - nanos <= 0)
-                .map(first -> Duration.ofNanos(first - progressNanos))
-                .min(Comparator.naturalOrder())
-                .filter(pause -> !pause.isNegative());
-    }
-
-    private Stream<StepLog.Kind> work() {
-        return log.kinds().stream().filter(kind -> kind.isWork() && !baselines.isBackground(kind.name()));
-    }
-
-    private long usualCount(StepLog.Kind kind) {
-        return baselines.least(run -> run.atEnd().count(kind.name()));
+    /** {@return whether a test without a hold has itself waited until rest} */
+    boolean hasWaited() {
+        return Collections.min(List.of(quiet, sinceRepeatedRead())).compareTo(leastStall()) >= 0;
     }
 
     /** If a fault breaks the connection of the test, the test can meet the error only after its usual pause. */
-    Duration leastStall() {
+    private Duration leastStall() {
         boolean cutsConnection =
                 hits().anyMatch(hit -> !hit.faultType().traits().contains(FaultType.Trait.NEEDS_NO_RECONNECT));
         return SHORTEST_WAIT
                 .plus(cutsConnection ? reconnectPause : Duration.ZERO)
                 .plus(hits().anyMatch(Hit::reachesOtherClients) ? baselines.usualGap() : Duration.ZERO);
-    }
-
-    boolean hasWaited() {
-        return stall().compareTo(leastStall()) >= 0;
     }
 
     /** {@return a sentence, if another instance has had an effect while a fault held an instance, and this instance has then had an effect too} */
@@ -144,6 +101,29 @@ record FailureTimes(
                         + " had an effect after it");
     }
 
+    /** {@return a write whose answer a fault has withheld, and that has come more often than without faults} */
+    Optional<String> repeatedWrite() {
+        List<String> withheld = hits().filter(Hit::withholdsAnswerToWrite)
+                .flatMap(hit -> hit.steps().stream())
+                .toList();
+        return repeated(kind -> withheld.contains(kind.name()) && !kind.awaitsCommit());
+    }
+
+    /** {@return a kind of delivery that has come more often than without faults} */
+    Optional<String> repeatedDelivery() {
+        return repeated(kind -> kind.role() == RequestRole.DELIVERS);
+    }
+
+    private Optional<String> repeated(Predicate<StepLog.Kind> isWanted) {
+        return log.kinds().stream()
+                .filter(isWanted)
+                .filter(kind -> baselines.least(run -> run.atRest().count(kind.name())) > 0
+                        && !baselines.isBackground(kind.name())
+                        && kind.count() > baselines.most(run -> run.atRest().count(kind.name())))
+                .map(StepLog.Kind::name)
+                .findFirst();
+    }
+
     boolean mayHaveRepeatedWrite() {
         return hits().anyMatch(Hit::withholdsAnswerToWrite) && hits().allMatch(this::isAnsweredLater);
     }
@@ -155,20 +135,5 @@ record FailureTimes(
         return log.kinds().stream()
                 .filter(kind -> hit.steps().contains(kind.moment()))
                 .anyMatch(kind -> kind.countUntil(nanos) > kind.countUntil(lastFaultNanos));
-    }
-
-    /**
-     * Returns whether work has come after the failure, and has then ended. Steps that go on into the last third of the watch are a heartbeat or a loop. A write
-     * can also be a slow heartbeat, so it counts only if it was still due, or if the test has not waited and the heartbeats are known.
-     */
-    boolean hasLateWork(long watchedUntilNanos) {
-        long lastThirdNanos = watchedUntilNanos - (watchedUntilNanos - nanos) / 3;
-        boolean countsEachWrite = baselines.knowsBackground() && !hasWaited();
-        return log.kinds().stream()
-                .filter(kind -> kind.isWork() && kind.cameAfter(nanos) && !kind.cameAfter(lastThirdNanos))
-                .anyMatch(kind -> kind.isEffect()
-                        || kind.role().isReceipt()
-                        || countsEachWrite
-                        || kind.countUntil(nanos) < usualCount(kind));
     }
 }

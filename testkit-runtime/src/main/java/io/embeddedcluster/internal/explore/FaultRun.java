@@ -5,19 +5,30 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceFailure;
 import io.embeddedcluster.internal.catalog.LongFaults;
-import io.embeddedcluster.internal.explore.judge.Experiment;
-import io.embeddedcluster.internal.explore.judge.Failure;
-import io.embeddedcluster.internal.explore.judge.Failure.Source;
-import io.embeddedcluster.internal.explore.judge.Judge;
-import io.embeddedcluster.internal.explore.judge.Observation;
-import io.embeddedcluster.internal.explore.judge.Observation.Faults;
+import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.explore.judge.Confirmation;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.explore.judge.RunRecord.Ending;
+import io.embeddedcluster.internal.explore.judge.RunRecord.Faults;
+import io.embeddedcluster.internal.explore.plan.Baseline;
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Traces;
+import io.embeddedcluster.internal.explore.plan.Work;
+import io.embeddedcluster.internal.explore.state.Difference;
 import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.LaterMoments;
+import io.embeddedcluster.internal.moment.Progress;
 import io.embeddedcluster.internal.moment.Senders;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.rest.HeldTest;
+import io.embeddedcluster.internal.rest.Rest;
+import io.embeddedcluster.internal.rest.TestWaits;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
@@ -27,7 +38,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,31 +49,29 @@ final class FaultRun extends Run {
     /** The testkit interrupts a test that has no deadline of its own after this time, and twice the time of a run without faults. */
     private static final Duration LONGEST_TEST = Duration.ofMinutes(5);
 
-    private static final Duration LONGEST_WATCH = Duration.ofSeconds(90);
-
-    /** If the clock does not jump, a watch lasts so long, and twice as long as the clients wait before they connect again. */
-    private static final Duration REAL_WATCH = Duration.ofSeconds(2);
+    private static final Duration RETURN_LIMIT = Duration.ofSeconds(15);
+    private static final int MOST_NOTES = 3;
 
     private final Case planned;
     private final Baselines baselines;
-    private final @Nullable Experiment experiment;
+    private final @Nullable Confirmation earlier;
     private final @Nullable Showing showing;
     private boolean picturesPass;
     private transient @Nullable Early early;
 
     /** The faults of a case that begins before the test method. */
-    private record Early(SetUp.Place place, List<ArmedFault> armed, List<Fault> faults, HeldTest held) {}
+    private record Early(SetUp.Place place, List<ArmedFault> armed, List<Fault> faults) {}
 
     private FaultRun(
             Case planned,
             String suffix,
             Baselines baselines,
-            @Nullable Experiment experiment,
+            @Nullable Confirmation earlier,
             @Nullable Showing showing) {
         super(planned.name() + suffix);
         this.planned = planned;
         this.baselines = baselines;
-        this.experiment = experiment;
+        this.earlier = earlier;
         this.showing = showing;
     }
 
@@ -73,17 +82,16 @@ final class FaultRun extends Run {
         return run;
     }
 
-    static FaultRun further(Case planned, Baselines baselines, Experiment experiment) {
-        return new FaultRun(
-                planned,
-                experiment == Experiment.UNSERVED || experiment == Experiment.DELAYED ? ", to compare" : ", to confirm",
-                baselines,
-                experiment,
-                null);
+    static FaultRun comparing(Case planned, Baselines baselines) {
+        return new FaultRun(planned, ", to compare", baselines, null, null);
+    }
+
+    static FaultRun confirming(Case planned, Baselines baselines, Confirmation earlier) {
+        return new FaultRun(planned, ", to confirm", baselines, earlier, null);
     }
 
     static FaultRun showing(Case planned, Baselines baselines, Showing showing) {
-        return new FaultRun(planned, ", again", baselines, null, showing);
+        return new FaultRun(planned, ", again", baselines, showing.confirmation(), showing);
     }
 
     @Override
@@ -107,25 +115,21 @@ final class FaultRun extends Run {
 
     @Override
     public Duration limit() {
-        return longestTest().plus(LONGEST_WATCH);
+        return longestTest().plus(Rest.FINAL);
     }
 
     @Override
     void beginSetUp(SetUp.Place place, JoinedWorld world) {
         if (planned.isInSetUp()) {
             List<ArmedFault> armed = planned.prepareFaults(world.moments());
-            early = new Early(place, armed, armed.stream().map(ArmedFault::arm).toList(), heldTest(world, armed));
+            early = new Early(place, armed, armed.stream().map(ArmedFault::arm).toList());
         }
-    }
-
-    private HeldTest heldTest(JoinedWorld world, List<ArmedFault> armed) {
-        return new HeldTest(world.moments(), armed, (int) baselines.least(Baseline::population));
     }
 
     @Override
     void endSetUp() {
         if (early != null && !outcome().hasBegun()) {
-            early.held().close();
+
             if (early.armed().stream().anyMatch(fault -> fault.hit().isPresent())) {
                 end(Outcome.START_FAILED);
             }
@@ -161,13 +165,6 @@ final class FaultRun extends Run {
         return text.lines().findFirst().orElse("");
     }
 
-    /** @param nanos when the run has failed, as {@link System#nanoTime} has it */
-    private record Thrown(Source source, Throwable exception, long nanos) {
-        static Thrown now(Source source, Throwable exception) {
-            return new Thrown(source, exception, System.nanoTime());
-        }
-    }
-
     private final class WithFaults implements Execution {
         private final Trial trial;
         private final JoinedWorld world;
@@ -178,32 +175,48 @@ final class FaultRun extends Run {
 
         private final TestThread watchdog;
         private final CoarseClock clock;
+        private final Progress progress;
+        private final Rest rest;
         private final HeldTest held;
+        private final TestWaits waits;
         private final LaterMoments later;
         private final List<InstanceFailure> deaths = new ArrayList<>();
         private boolean hasRested;
+        private Duration time = Duration.ZERO;
 
         WithFaults(Trial trial) {
             this.trial = trial;
             world = trial.world();
             world.members().forEach(member -> member.active().unfired().silence());
             log = StepLog.begin(world.moments());
+            progress = Progress.begin(world.moments(), baselines::isProgress);
             senders = Senders.begin(world.moments(), baselines.first().counts());
             armed = early == null ? planned.prepareFaults(world.moments()) : early.armed();
             later = LaterMoments.begin(world.moments(), planned.aims().get(0), armed.get(0), baselines.usualMoments());
             faults = early == null ? armed.stream().map(ArmedFault::arm).toList() : early.faults();
+            rest = new Rest(world.moments(), armed, progress);
             // No find may depend on late timers.
-            clock = new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO);
-            Optional.ofNullable(early).map(Early::held).ifPresent(HeldTest::close);
-            held = heldTest(world, armed);
-            held.hold();
-            if (experiment == Experiment.HELD_TEST) {
-                held.holdOnceFor(this::awaitRetries);
+            clock = new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO, rest::quiet);
+
+            if (rest.faultCount() > 0) {
+                rest.await(Rest.usual(world.moments()));
             }
+            held = heldTest();
             watchdog = new TestThread(
                     world.members().get(0).engine(),
                     () -> world.moments().applications().stream().anyMatch(ApplicationEngine::hasLostProcess)
-                            || elapsed().compareTo(patience()) > 0);
+                            || elapsed().minus(held.uncounted()).compareTo(patience()) > 0);
+            waits = new TestWaits(world.moments(), held::after);
+        }
+
+        /** An application can be slow, so a find must come again after the long rests. Its further runs only exclude chance, and save this time. */
+        private HeldTest heldTest() {
+            Duration usual = Rest.usual(world.moments());
+            if (earlier != null && earlier.failureCount() > 0) {
+                return HeldTest.afterFaults(rest, baselines.hold(), usual, usual.multipliedBy(2));
+            }
+            boolean looksOnce = earlier != null && earlier.first().ending() == Ending.FAILED_AT_REST;
+            return HeldTest.afterFaults(rest, baselines.hold(), looksOnce ? Rest.LONG : usual, Rest.FINAL);
         }
 
         private Duration patience() {
@@ -213,22 +226,15 @@ final class FaultRun extends Run {
         }
 
         private Duration idleTimeAfterFaults() {
-            return armed.stream()
-                    .flatMap(fault -> fault.hit().stream())
-                    .flatMap(hit -> Stream.of(
-                            Duration.ofNanos(System.nanoTime() - hit.nanos()),
-                            world.moments().sinceProgress()))
+            long nowNanos = System.nanoTime();
+            return hits().stream()
+                    .map(hit -> Duration.ofNanos(nowNanos - Math.max(hit.nanos(), progress.lastUntil(nowNanos))))
                     .min(Comparator.naturalOrder())
                     .orElse(Duration.ZERO);
         }
 
-        private void awaitRetries() {
-            armed.forEach(ArmedFault::awaitRest);
-            new Rest(world.moments(), log).awaitRetries();
-        }
-
         private List<LaterMoments.SecondFault> secondFaults() {
-            return armed.size() == 1 && experiment == null && early == null ? later.secondFaults() : List.of();
+            return armed.size() == 1 && earlier == null && early == null ? later.secondFaults() : List.of();
         }
 
         private List<ArmedFault> fired() {
@@ -246,7 +252,10 @@ final class FaultRun extends Run {
 
         @Override
         public void testHasEnded() {
-            held.close();
+            waits.close();
+            time = hits().stream().anyMatch(Hit::lastsLong)
+                    ? elapsed()
+                    : elapsed().minus(held.uncounted());
             later.close();
             watchdog.close();
             armed.forEach(ArmedFault::disarm);
@@ -256,6 +265,7 @@ final class FaultRun extends Run {
         public void finish(Optional<Throwable> failure) throws Throwable {
             try (log;
                     senders;
+                    progress;
                     clock) {
                 Optional<Thrown> ofTest = failure.map(this::thrownByTest);
                 // An application that the testkit has cured would catch up while it is watched.
@@ -270,17 +280,11 @@ final class FaultRun extends Run {
                 if (thrown.isPresent()) {
                     throw fail(thrown.get());
                 }
-                end(Outcome.observed(
-                        new Observed(
-                                new Observation(faultsAtEnd(), null),
-                                "",
-                                notesOfPassedTest(),
-                                elapsed(),
-                                secondFaults()),
-                        ""));
+                end(Outcome.observed(report(RunRecord.passed(faultsAtEnd(), differences()), ""), ""));
             } finally {
                 armed.forEach(fault -> fault.keepEffects(false));
-                if (experiment == null && (picturesPass || !outcome().hasPassed())) {
+                if ((earlier == null || showing != null)
+                        && (picturesPass || !outcome().hasPassed())) {
                     end(outcome()
                             .with(Picture.ofCase(
                                     planned.name(), world.timeline(), outcome().text())));
@@ -302,24 +306,28 @@ final class FaultRun extends Run {
         }
 
         private void awaitRest() {
-            hasRested = true;
-            if (trial.mayLeaveClients()) {
-                new Rest(world.moments(), log).await((int) baselines.least(Baseline::population));
+            if (trial.mayLeaveClients() && !fired().isEmpty()) {
+                int population = (int) baselines.least(Baseline::population);
+                if (population > 0) {
+                    Polling.await(
+                            "the clients are back",
+                            RETURN_LIMIT.minus(rest.quiet()),
+                            () -> world.moments().areBack(population));
+                }
+                rest.awaitAfterTest();
             }
+            hasRested = true;
         }
 
         private Thrown thrownByTest(Throwable failure) {
             Optional<StackTraceElement[]> place = watchdog.interruptedAt();
             if (place.isEmpty()) {
-                return new Thrown(
-                        FailedTest.sourceOf(failure),
-                        failure,
-                        watchdog.timeOf(failure).orElseGet(System::nanoTime));
+                return Thrown.at(watchdog.timeOf(failure).orElseGet(System::nanoTime), failure);
             }
             AssertionError endless = new AssertionError(
                     "the test still waited after " + patience().toMinutes() + " minutes, so the testkit has ended it");
             endless.setStackTrace(place.get());
-            return Thrown.now(Source.TEST, endless);
+            return Thrown.now(Ending.WAIT_RAN_OUT, endless);
         }
 
         /** {@return the failure of a fault; if a single fault cannot start an instance again, the application is to blame} */
@@ -330,14 +338,13 @@ final class FaultRun extends Run {
                 world.await().isRecovered();
                 return Optional.empty();
             } catch (ClusterStateException notRecovered) {
-                return Optional.of(Thrown.now(Source.NO_RESULT, notRecovered));
+                return Optional.of(Thrown.withoutResult(notRecovered));
             } catch (IllegalStateException problem) {
                 Throwable failure = Objects.requireNonNullElse(problem.getCause(), problem);
-                return Optional.of(Thrown.now(
+                return Optional.of(
                         failure instanceof InstanceFailure && faults.size() == 1
-                                ? Source.DEAD_INSTANCE
-                                : Source.NO_RESULT,
-                        failure));
+                                ? Thrown.now(Ending.CRASHED, failure)
+                                : Thrown.withoutResult(failure));
             }
         }
 
@@ -350,7 +357,7 @@ final class FaultRun extends Run {
             return deaths.stream()
                     .filter(InstanceFailure::isEndOfProcess)
                     .findFirst()
-                    .map(death -> Thrown.now(Source.DEAD_INSTANCE, death));
+                    .map(death -> Thrown.now(Ending.CRASHED, death));
         }
 
         private List<String> deadThreads() {
@@ -365,9 +372,9 @@ final class FaultRun extends Run {
                 world.check();
                 return Optional.empty();
             } catch (CheckFailedError failure) {
-                return Optional.of(Thrown.now(FailedTest.sourceOf(failure), failure));
+                return Optional.of(Thrown.at(System.nanoTime(), failure));
             } catch (ClusterStateException failure) {
-                return Optional.of(Thrown.now(Source.NO_RESULT, failure));
+                return Optional.of(Thrown.withoutResult(failure));
             }
         }
 
@@ -385,42 +392,53 @@ final class FaultRun extends Run {
             return fired().stream().flatMap(fault -> fault.hit().stream()).toList();
         }
 
-        private List<String> notesOfPassedTest() {
-            return fired().isEmpty()
-                    ? List.of()
-                    : Stream.concat(
-                                    deadThreads().stream().limit(1),
-                                    Differences.notes(baselines, Work.of(world, log, System.nanoTime()), hits())
-                                            .stream())
-                            .toList();
+        private RunReport report(RunRecord record, String signature) {
+            List<String> notes = Stream.concat(
+                            deadThreads().stream().limit(1),
+                            record.differences().stream().map(Difference::toString))
+                    .limit(fired().isEmpty() ? 0 : MOST_NOTES)
+                    .toList();
+            return new RunReport(record, signature, notes, time, held.longestHold(), secondFaults());
+        }
+
+        private List<Difference> differences() {
+            return baselines.differences(StateReader.read(world, log));
         }
 
         /** {@return the exception with which the run ends} */
         private Throwable fail(Thrown thrown) {
             String text = Find.consequence(thrown.exception());
-            if (thrown.source() == Source.NO_RESULT) {
-                end(Outcome.withoutResult(text));
-                return new Dismissal("no result: " + text);
+            if (thrown.ending().isEmpty()) {
+                return withoutResult(text);
             }
-            Duration time = elapsed();
+            Duration quiet = rest.quietAt(thrown.nanos());
             FailureTimes times = new FailureTimes(
-                    thrown.nanos(), fired(), log, baselines, world.moments().reconnectPause(), held.releaseNanos());
-            boolean isHasty = thrown.source() == Source.TEST && !times.hasWaited();
-            if (isHasty) {
-                awaitRest();
-            }
-            Differences differences = new Differences(
+                    thrown.nanos(),
+                    fired(),
+                    log,
                     baselines,
-                    Work.of(world, log, isHasty ? System.nanoTime() : thrown.nanos()),
-                    Traces.of(world, log));
-            FailedTest failed = new FailedTest(trial, thrown.source(), thrown.exception(), times, differences);
-            Failure failure = failed.observe(senders, watch(), held.place());
+                    world.moments().reconnectPause(),
+                    quiet.minus(held.longestHold()));
+            boolean hasWorkedOn = quiet.compareTo(Rest.LONG) < 0
+                    && (earlier == null
+                            || earlier.failureCount() == 0
+                            || held.longestHold().isZero())
+                    && worksOn(thrown);
             takeDeaths();
-            boolean lasted = !fired().isEmpty() && times.sinceRecovery().isZero();
-            Observation observation = new Observation(lasted ? Faults.STILL_LASTED : faultsAtEnd(), failure);
-            Observed observed =
-                    new Observed(observation, failed.signature(), differences.newDestinations(), time, secondFaults());
-            if (showing == null || !Judge.failsAlike(observation, showing.evidence())) {
+            Traces traces = Traces.of(world, log);
+            if (hits().stream().anyMatch(Hit::lastsLong)
+                    && traces.givenUpCount()
+                            > baselines.least(run -> run.traces().givenUpCount())) {
+                return withoutResult(Result.SHORT_TIMERS.words());
+            }
+            HeldTest.End lastWait = SkippedTime.hasAgent()
+                    ? held.endBefore(TestThread.lineOf(thrown.exception().getStackTrace())
+                            .orElse(0))
+                    : HeldTest.End.UNHELD;
+            FailedTest failed = new FailedTest(
+                    trial, thrown, lastWait, times, baselines.missingWork(Work.of(world, log)), traces, differences());
+            RunReport observed = report(failed.record(faultsAtEnd(), senders, hasWorkedOn), failed.signature());
+            if (showing == null || !showing.confirmation().failsAlike(observed.record())) {
                 end(Outcome.observed(observed, text));
                 return new Dismissal("this failure counts only if further runs confirm it: " + text);
             }
@@ -429,22 +447,28 @@ final class FaultRun extends Run {
                             failed,
                             planned,
                             deadThreads(),
-                            Optional.ofNullable(early).map(Early::place)),
+                            Optional.ofNullable(early).map(Early::place),
+                            !held.longestHold().isZero()),
                     time);
             end(Outcome.observed(observed, String.valueOf(report.getMessage())).asShown(showing.failsTest()));
             return showing.failsTest() ? report : new Dismissal("the settings make this find a warning: " + text);
         }
 
-        /** {@return when the watch after a failure has ended, if this run has one} */
-        private OptionalLong watch() {
-            if (!trial.mayLeaveClients()
-                    || (experiment != Experiment.WATCHED_REPEAT && experiment != Experiment.HELD_TEST)) {
-                return OptionalLong.empty();
+        private Dismissal withoutResult(String text) {
+            end(Outcome.withoutResult(text));
+            return new Dismissal("no result: " + text);
+        }
+
+        /** Watches the application after a failure. The long watch is expensive, so a find needs it only once. */
+        private boolean worksOn(Thrown thrown) {
+            awaitRest();
+            boolean isFact = thrown.ending()
+                    .filter(Set.of(Ending.CHECK_FAILED, Ending.CRASHED)::contains)
+                    .isPresent();
+            if (!isFact && earlier != null && earlier.failureCount() == 0 && trial.mayLeaveClients()) {
+                rest.await(Rest.FINAL);
             }
-            boolean unusedHasJumped = Rest.idle(
-                    LONGEST_WATCH,
-                    REAL_WATCH.plus(world.moments().reconnectPause().multipliedBy(2)));
-            return OptionalLong.of(System.nanoTime());
+            return !isFact && rest.hasWorkedSince(thrown.nanos());
         }
     }
 }

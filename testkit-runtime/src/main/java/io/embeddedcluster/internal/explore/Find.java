@@ -2,8 +2,9 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.explore.cause.ToldFailure;
-import io.embeddedcluster.internal.explore.judge.Failure.Source;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
@@ -16,8 +17,9 @@ import java.util.stream.Stream;
  *
  * @param deaths of the threads of instances
  * @param setUp where the fault has begun to wait for its moment; empty for the test method
+ * @param wasHeld whether the testkit has held the test
  */
-record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp.Place> setUp) {
+record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp.Place> setUp, boolean wasHeld) {
 
     private static final int MOST_CHARS = 300;
 
@@ -48,6 +50,9 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
     private String repetition() {
         String code = setUp.map(place -> SetUp.repetition(place, failed.trial(), planned.aims(), needsCheck()))
                 .orElseGet(() -> failed.trial().repetition(planned.aims(), needsCheck()));
+        if (wasHeld) {
+            code += "\nBefore the test waits for its result, add world.await().isAtRest();\n";
+        }
         return failed.times().hits().anyMatch(Hit::lastsLong)
                 ? code
                         + "\nThe exploration has stopped the waits of the test during this fault. A plain test must wait for the time of the fault too.\n"
@@ -75,10 +80,10 @@ record Find(FailedTest failed, Case planned, List<String> deaths, Optional<SetUp
         if (failed.exception() instanceof CheckFailedError check) {
             return story(check);
         }
-        if (failed.source() == Source.DEAD_INSTANCE) {
+        if (failed.ending() == RunRecord.Ending.CRASHED) {
             return String.valueOf(failed.exception().getMessage()).lines().findFirst();
         }
-        return failed.differences().baselines().first().sources().entrySet().stream()
+        return failed.times().baselines().first().sources().entrySet().stream()
                 .filter(any -> failed.hasWaited())
                 .flatMap(
                         source -> Coverage.of(failed.trial().world(), source.getKey(), source.getValue())

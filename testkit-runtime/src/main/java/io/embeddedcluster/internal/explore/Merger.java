@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.plan.Shard;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,14 +1,13 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.rest.Hold;
 import io.embeddedcluster.internal.store.SeenStores;
 import java.io.Serializable;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** How a run has ended. It is immutable, and a worker sends it to the test's JVM. */
@@ -41,7 +40,7 @@ public final class Outcome implements Serializable {
     private final Ending ending;
     private final String text;
 
-    /** A {@link Baseline} or an {@link Observed}, if the run has a result. */
+    /** A {@link Baseline}, a {@link Hold} or a {@link RunReport}, if the run has a result. */
     private final @Nullable Serializable result;
 
     private final Picture page;
@@ -80,18 +79,18 @@ public final class Outcome implements Serializable {
     }
 
     /** @param text of the failure, or empty */
-    static Outcome observed(Observed observed, String text) {
-        return of(observed.observation().failure() == null ? Ending.PASSED : Ending.FAILED, text, observed);
+    static Outcome observed(RunReport observed, String text) {
+        return of(observed.record().hasPassed() ? Ending.PASSED : Ending.FAILED, text, observed);
     }
 
     /**
      * Returns the outcome of a run without faults.
      *
-     * @param baseline null for a run that only has to pass
+     * @param result null for a run that only has to pass
      * @param page of the run; can be {@link Picture#NONE}
      */
-    static Outcome passed(@Nullable Baseline baseline, Picture page) {
-        return of(Ending.PASSED, "", baseline).with(page);
+    static Outcome passed(@Nullable Serializable result, Picture page) {
+        return of(Ending.PASSED, "", result).with(page);
     }
 
     /** {@return the outcome of a run in a worker whose test has failed outside of its method, or has not run} */
@@ -167,18 +166,21 @@ public final class Outcome implements Serializable {
             return Result.UNKNOWN.words() + ": " + text;
         }
         return observed()
-                .map(seen -> Judge.suspect(new Evidence(seen.observation(), Set.of(), List.of())))
-                .map(Result.class::cast)
+                .map(seen -> Judge.of(seen.record(), false))
                 .orElse(Result.PASSED)
                 .words();
+    }
+
+    Optional<Hold> hold() {
+        return result instanceof Hold hold ? Optional.of(hold) : Optional.empty();
     }
 
     Optional<Baseline> baseline() {
         return result instanceof Baseline baseline ? Optional.of(baseline) : Optional.empty();
     }
 
-    Optional<Observed> observed() {
-        return result instanceof Observed observed ? Optional.of(observed) : Optional.empty();
+    Optional<RunReport> observed() {
+        return result instanceof RunReport observed ? Optional.of(observed) : Optional.empty();
     }
 
     SeenStores stores() {

@@ -5,14 +5,20 @@ import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.explore.cause.UsualSteps;
-import io.embeddedcluster.internal.explore.cause.UsualWays;
+import io.embeddedcluster.internal.explore.plan.Baseline;
+import io.embeddedcluster.internal.explore.plan.Traces;
+import io.embeddedcluster.internal.explore.plan.Work;
+import io.embeddedcluster.internal.explore.state.State;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.moment.MomentCounts;
-import io.embeddedcluster.internal.moment.Step;
+import io.embeddedcluster.internal.moment.Progress;
 import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.rest.Hold;
+import io.embeddedcluster.internal.rest.Rest;
+import io.embeddedcluster.internal.rest.TestWait;
+import io.embeddedcluster.internal.rest.TestWaits;
 import io.embeddedcluster.internal.store.ForeignStore;
 import io.embeddedcluster.internal.store.SeenStores;
 import io.embeddedcluster.internal.store.StoreWatch;
@@ -45,12 +51,17 @@ public final class QuietRun extends Run {
     private static final String FAILING =
             "The test fails without any fault (expected: a test that passes without an exploration).";
 
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** A run with skipped time stays idle so long after its test, to learn the heartbeats of the application. */
     private static final Duration IDLE = Duration.ofSeconds(30);
 
-    private static final Duration REAL_IDLE = Duration.ofSeconds(1);
+    /** The other run needs only the heartbeats that could pass for late work. */
+    private static final Duration SHORT_IDLE = Duration.ofSeconds(12);
+
+    /** Work after the end of the test counts for so long, because it can be a heartbeat. */
+    private static final Duration LONGEST_LATE_WORK = Duration.ofMillis(SkippedTime.hasAgent() ? 10_000 : 700);
+
     private static final int MOST_COMPARED = 4;
 
     /** Explains a failure. If it is empty, the run only tries a way to run the test, and its failure does not count. */
@@ -61,6 +72,7 @@ public final class QuietRun extends Run {
 
     private final boolean isBaseline;
     private transient @Nullable MomentCounter ofSetUp;
+    private String lastWait = "";
 
     private QuietRun(String name, String remark, String title, boolean isBaseline) {
         super(name);
@@ -135,6 +147,7 @@ public final class QuietRun extends Run {
         JoinedWorld world = trial.world();
         MomentCounter counter = MomentCounter.begin(world.moments());
         StepLog log = StepLog.begin(world.moments());
+        TestWaits waits = new TestWaits(world.moments(), this::noteWait);
         return new Execution() {
             @Override
             public JoinedWorld world() {
@@ -143,12 +156,14 @@ public final class QuietRun extends Run {
 
             @Override
             public void testHasEnded() {
-                counter.close();
+                waits.close();
+                counter.testHasEnded();
             }
 
             @Override
             public void finish(Optional<Throwable> failure) throws Throwable {
-                try (log) {
+                try (log;
+                        counter) {
                     if (failure.isPresent()) {
                         ofMembers(world, SystemAdapter::adviceOnData)
                                 .map(Note::new)
@@ -156,13 +171,18 @@ public final class QuietRun extends Run {
                         RunData.remarkOnUnrestored(List.of()).map(Note::new).ifPresent(failure.get()::addSuppressed);
                         throw failed(failure.get());
                     }
-                    Baseline baseline = isBaseline ? baseline(trial, counter.counts(), countsOfSetUp, log) : null;
+                    Baseline baseline = isBaseline ? baseline(trial, counter, countsOfSetUp, log) : null;
                     check(world);
                     Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
                     end(Outcome.passed(baseline, page).with(databases(world)));
                 }
             }
         };
+    }
+
+    private Duration noteWait(TestWait wait) {
+        lastWait = wait.kind() == TestWait.Kind.SHARED ? lastWait : wait.place();
+        return Duration.ZERO;
     }
 
     private static SeenStores databases(JoinedWorld world) {
@@ -181,21 +201,27 @@ public final class QuietRun extends Run {
         }
     }
 
-    private Baseline baseline(Trial trial, MomentCounts counts, @Nullable MomentCounts countsOfSetUp, StepLog log) {
+    private Baseline baseline(Trial trial, MomentCounter counter, @Nullable MomentCounts countsOfSetUp, StepLog log) {
         JoinedWorld world = trial.world();
         Duration time = elapsed();
         Duration longestGap = world.moments().longestGap();
-        Work atEnd = Work.of(world, log, System.nanoTime());
+        Work atEnd = Work.of(world, log);
         int population = world.moments().population();
-        Map<String, String> sources = sources(world, counts);
-        Traces traces = Traces.of(world, log);
         if (trial.mayLeaveClients()) {
-            new Rest(world.moments(), log).await(0);
+            try (Progress progress = Progress.begin(world.moments(), Rest.anyWorkFor(LONGEST_LATE_WORK))) {
+                new Rest(world.moments(), List.of(), progress).awaitAfterTest();
+            }
         }
-        Work atRest = Work.of(world, log, System.nanoTime());
-        UsualSteps steps = UsualSteps.of(Step.inOrder(log.steps(), List.of()));
-        UsualWays ways = UsualWays.of(Traces.stories(world));
-        Set<String> background = SkippedTime.hasAgent() && !title.isEmpty() ? background(world, log, atRest) : null;
+        counter.close();
+        Traces traces = Traces.of(world, log);
+        Work atRest = Work.of(world, log);
+        State state = StateReader.read(world, log);
+        Set<String> background = SkippedTime.hasAgent() ? background(world, log, atRest) : null;
+        List<State> states = background == null ? List.of(state) : List.of(state, StateReader.read(world, log));
+        // Only a test that waits can judge late work.
+        Duration lateWork =
+                background == null || lastWait.isEmpty() ? Duration.ZERO : counter.countLateWork(background);
+        MomentCounts counts = counter.counts();
         List<String> untriedLinks = world.links().stream()
                 .map(ClusterParts::of)
                 .filter(link -> !(link.engine() instanceof ApplicationEngine))
@@ -210,14 +236,14 @@ public final class QuietRun extends Run {
                 countsOfSetUp,
                 longestGap,
                 time,
-                sources,
+                sources(world, counts),
                 atEnd,
                 population,
                 atRest,
                 background,
                 traces,
-                steps,
-                ways,
+                states,
+                Hold.ofEachWait(lastWait, lateWork),
                 withoutKills,
                 untriedLinks,
                 ofMembers(world, SystemAdapter::adviceOnData).orElse(""),
@@ -243,19 +269,16 @@ public final class QuietRun extends Run {
     }
 
     /** {@return the steps, topics and queues that still grow while the application is idle; null if the clock does not jump} */
-    private static @Nullable Set<String> background(JoinedWorld world, StepLog log, Work atRest) {
-        CoarseClock clock = new CoarseClock(world.moments()::sinceProgress);
+    private @Nullable Set<String> background(JoinedWorld world, StepLog log, Work atRest) {
+        CoarseClock clock = new CoarseClock(world.moments()::sinceProgress, world.moments()::sinceProgress);
         try (clock) {
-            if (!Rest.idle(IDLE, REAL_IDLE)) {
+            if (!Rest.idle(title.isEmpty() ? SHORT_IDLE : IDLE)) {
                 return null;
             }
         }
-        Work later = Work.of(world, log, System.nanoTime());
-        return Stream.concat(
-                        later.steps().keySet().stream().filter(kind -> later.count(kind) > atRest.count(kind)),
-                        later.messages().keySet().stream()
-                                .filter(name -> later.messagesOf(name).storedCount()
-                                        > atRest.messagesOf(name).storedCount()))
+        Work later = Work.of(world, log);
+        return later.counts().keySet().stream()
+                .filter(kind -> later.count(kind) > atRest.count(kind))
                 .collect(Collectors.toSet());
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.report.Grid;
 import java.io.IOException;
 import java.nio.file.Path;

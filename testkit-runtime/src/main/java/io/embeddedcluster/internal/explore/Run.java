@@ -95,10 +95,10 @@ public abstract class Run implements Serializable {
     }
 
     /** The clusters run, and the test method has not begun. */
-    abstract void beginSetUp(SetUp.Place place, JoinedWorld world);
+    void beginSetUp(SetUp.Place place, JoinedWorld world) {}
 
     /** Ends what {@link #beginSetUp} has begun, also if the test method has never run. */
-    abstract void endSetUp();
+    void endSetUp() {}
 
     abstract Execution prepare(Trial trial);
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.engine.DurationText;
+import io.embeddedcluster.internal.explore.plan.Baseline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.Outcome.Ending;
+import io.embeddedcluster.internal.explore.judge.Confirmation;
 import io.embeddedcluster.internal.explore.judge.Controls;
-import io.embeddedcluster.internal.explore.judge.Decision;
-import io.embeddedcluster.internal.explore.judge.Evidence;
-import io.embeddedcluster.internal.explore.judge.Experiment;
 import io.embeddedcluster.internal.explore.judge.Judge;
-import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.report.Album;
 import io.embeddedcluster.internal.report.Picture;
 import java.time.Duration;
@@ -17,13 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tries the cases of a plan until the time is over, and makes the runs for which the {@link Judge} asks.
+ * Tries the cases of a plan until the time is over, and confirms and shows each find.
  *
  * <p>Threading: the thread of the exploration; the runs can have other threads.
  */
@@ -221,17 +219,13 @@ final class Search {
         if (first.observed().isEmpty()) {
             return withoutResult(run.planned(), first);
         }
-        if (!first.hasPassed() && first.observed().get().observation().faults() == Observation.Faults.NONE_CAME) {
+        if (!first.hasPassed() && first.observed().get().record().faults() == RunRecord.Faults.NONE_CAME) {
             countRunWithoutFault(first);
         }
         if (isStopped && !first.hasPassed()) {
             return CaseResult.of(Result.NOT_TRIED, "");
         }
-        Set<Experiment> variants = Stream.of(Experiment.values())
-                .filter(each -> run.planned().variant(each).isPresent())
-                .collect(Collectors.toSet());
-        return new FurtherRuns(run, first, new Evidence(first.observed().get().observation(), variants, List.of()))
-                .decide();
+        return new FurtherRuns(run, first).decide();
     }
 
     private void countRunWithoutFault(Outcome outcome) {
@@ -278,35 +272,28 @@ final class Search {
 
     /** The runs of one case after its first run. */
     private final class FurtherRuns {
+
         private final OpenRun run;
         private final Case planned;
         private final Outcome first;
-        private final Observed observed;
-        private Evidence evidence;
+        private final RunReport observed;
+        private Confirmation confirmation;
 
-        FurtherRuns(OpenRun run, Outcome first, Evidence evidence) {
+        FurtherRuns(OpenRun run, Outcome first) {
             this.run = run;
             this.planned = run.planned();
             this.first = first;
             this.observed = first.observed().orElseThrow();
-            this.evidence = evidence;
+            this.confirmation = new Confirmation(observed.record(), false, List.of());
         }
 
         CaseResult decide() {
-            Decision decision = Judge.suspect(evidence);
-            if (decision == Experiment.SHORTER) {
-                CaseResult shorter =
-                        judge(begin(planned.variant(Experiment.SHORTER).orElseThrow(), run.way()));
-                return shorter.result().isJudged() && shorter.result() != Result.PASSED
-                        ? shorter
-                        : ending(Result.FAULT_LASTED);
+            if (!confirmation.suspicion().isFind()
+                    && Judge.of(observed.record(), true).isFind()) {
+                confirmation = new Confirmation(observed.record(), bearsLostRequest(), List.of());
             }
-            if (decision instanceof Experiment experiment) {
-                return execute(experiment).orElseGet(this::decide);
-            }
-            Result suspected = (Result) decision;
-            if (!suspected.isFind()) {
-                return ending(suspected);
+            if (!confirmation.suspicion().isFind()) {
+                return confirm();
             }
             if (exploration.spec().accepted().has(exploration.spec().test(), planned)) {
                 return ending(Result.ACCEPTED);
@@ -319,37 +306,53 @@ final class Search {
             return confirm();
         }
 
+        private boolean bearsLostRequest() {
+            return planned.withLostRequests()
+                    .flatMap(other -> runs.execute(run.way().runner(), FaultRun.comparing(other, baselines))
+                            .observed())
+                    .filter(other -> Judge.of(other.record(), false) == Result.PASSED)
+                    .isPresent();
+        }
+
         private CaseResult ending(Result result) {
+            boolean hasNotes = first.hasPassed() || result == Result.DIVERTED;
+            String difference = hasNotes || observed.notes().isEmpty()
+                    ? ""
+                    : Summary.DIFFERENCE + String.join("; ", observed.notes());
             return new CaseResult(
-                    result,
-                    first.text(),
-                    first.hasPassed() || result == Result.DIVERTED ? observed.notes() : List.of(),
-                    "",
-                    first.page());
+                    result, first.text() + difference, hasNotes ? observed.notes() : List.of(), "", first.page());
         }
 
         private CaseResult confirm() {
-            Decision decision = Judge.confirm(evidence, controls, isTimeOver());
-            if (decision instanceof Experiment experiment) {
-                return execute(experiment).orElseGet(this::confirm);
+            Optional<Result> result = confirmation.result(controls, isTimeOver());
+            if (result.isEmpty()) {
+                return repeat().orElseGet(this::confirm);
             }
-            Result result = (Result) decision;
-            return result.isFind() ? show(result) : ending(result);
+            new SavedCase(confirmation, controls, result.get()).save(exploration.spec());
+            if (!result.get().isFind()) {
+                return ending(result.get());
+            }
+            return bearsHold() ? show(result.get()) : ending(Result.ASSUMES_TIME);
+        }
+
+        /** A key can expire while the testkit holds the test, and no fault is to blame for this. */
+        private boolean bearsHold() {
+            return observed.longestHold().isZero()
+                    || runs.execute(run.way().runner(), new Rehearsal(baselines, observed.longestHold()))
+                            .hasPassed();
         }
 
         /** {@return the end of the case, if the run has not taken place} */
-        private Optional<CaseResult> execute(Experiment experiment) {
+        private Optional<CaseResult> repeat() {
             long turnNanos = System.nanoTime();
-            CompletableFuture<Outcome> end = runs.begin(
-                    run.way().runner(), FaultRun.further(planned.in(experiment, evidence), baselines, experiment));
-            if (experiment == Experiment.REPEAT || experiment == Experiment.WATCHED_REPEAT) {
-                controlsBeside(end, turnNanos);
-            }
+            CompletableFuture<Outcome> end =
+                    runs.begin(run.way().runner(), FaultRun.confirming(planned, baselines, confirmation));
+            controlsBeside(end, turnNanos);
             Outcome outcome = runs.await(end);
             if (outcome.observed().isEmpty()) {
                 return Optional.of(withoutResult(planned, outcome));
             }
-            evidence = evidence.plus(experiment, outcome.observed().get().observation());
+            confirmation = confirmation.plus(outcome.observed().get().record());
             return Optional.empty();
         }
 
@@ -373,6 +376,7 @@ final class Search {
             }
         }
 
+        /** Skipped time can cause a failure, so a find runs without skipped time if this is cheap. There the testkit cannot hold the test, which can win its race. */
         private CaseResult show(Result result) {
             ExplorationSpec spec = exploration.spec();
             boolean failsTest = spec.failures().has(result);
@@ -382,41 +386,56 @@ final class Search {
                     "run " + run.number() + ", and confirmed after " + elapsed().toSeconds() + " s";
             Showing showing = new Showing(
                     result,
-                    evidence,
+                    confirmation,
                     when,
                     spec.accepted().hint(spec.test(), planned),
                     failsTest,
                     isTooLong,
                     album.withoutFaults());
-            boolean needsRealTime =
-                    run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME && Judge.needsRealTime(evidence);
-            Runner runner = (failsTest || needsRealTime) && !isTooLong && !planned.isInSetUp()
-                    ? runnerInRealTime()
-                    : run.way().runner();
-            int tries = SHOWING_TRIES
-                    * evidence.repeats().size()
-                    / Judge.failedRepeats(evidence).size();
+            boolean isQuick = result == Result.VIOLATION
+                    && observed.longestHold().isZero()
+                    && run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME;
+            boolean needsRealTime = (failsTest || isQuick) && !isTooLong && !planned.isInSetUp();
+            int tries = SHOWING_TRIES * confirmation.repeats().size() / confirmation.failureCount();
+            Runner runner = needsRealTime ? runnerInRealTime() : run.way().runner();
             for (int count = 0; count < tries; count++) {
                 Outcome shown = runs.execute(runner, FaultRun.showing(planned, baselines, showing));
                 if (shown.isReported() || shown.ending() == Ending.WARNED) {
-                    shown.report().ifPresent(report -> failuresOfWorkers.put(planned.name(), report));
-                    Result same = result.again();
-                    signatures.put(observed.signature(), same);
-                    shown.observed().ifPresent(again -> signatures.put(again.signature(), same));
-                    return new CaseResult(
-                            result,
-                            failsTest
-                                    ? shown.text().lines().findFirst().orElse("")
-                                    : shown.text().strip(),
-                            List.of(),
-                            observed.signature(),
-                            shown.page());
+                    return found(showing, shown);
                 }
                 if (!shown.hasBegun() || shown.ending() == Ending.LOST) {
                     return withoutResult(planned, shown);
                 }
+                if (!observed.longestHold().isZero() && !refutes(shown)) {
+                    runner = run.way().runner();
+                }
             }
             return ending(Result.NOT_IN_REAL_TIME);
+        }
+
+        /** {@return whether a run has done the work that the find lacks} */
+        private boolean refutes(Outcome shown) {
+            return observed.record().hasWorkLeft()
+                    && shown.observed()
+                            .map(RunReport::record)
+                            .filter(record -> Judge.of(record, false) == Result.PASSED
+                                    && record.differences().isEmpty())
+                            .isPresent();
+        }
+
+        private CaseResult found(Showing showing, Outcome shown) {
+            shown.report().ifPresent(report -> failuresOfWorkers.put(planned.name(), report));
+            Result same = showing.result().again();
+            signatures.put(observed.signature(), same);
+            shown.observed().ifPresent(again -> signatures.put(again.signature(), same));
+            return new CaseResult(
+                    showing.result(),
+                    showing.failsTest()
+                            ? shown.text().lines().findFirst().orElse("")
+                            : shown.text().strip(),
+                    List.of(),
+                    observed.signature(),
+                    shown.page());
         }
     }
 }

@@ -1,8 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.explore.judge.Evidence;
-import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Confirmation;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.report.Picture;
 import java.io.Serializable;
@@ -19,7 +18,7 @@ import java.time.Duration;
  */
 record Showing(
         Result result,
-        Evidence evidence,
+        Confirmation confirmation,
         String when,
         String hint,
         boolean failsTest,
@@ -30,10 +29,10 @@ record Showing(
     /** @param time of the test, on the clock of its JVM */
     AssertionError report(Find find, Duration time) {
         AssertionError report = find.report(result, when);
-        int failureCount = Judge.failedRepeats(evidence).size();
-        if (failureCount < evidence.repeats().size()) {
+        int failureCount = confirmation.failureCount();
+        if (failureCount < confirmation.repeats().size()) {
             report.addSuppressed(new Note("The failure depends on a race: it came in " + failureCount + " of "
-                    + evidence.repeats().size() + " further runs with this fault."));
+                    + confirmation.repeats().size() + " further runs with this fault."));
         }
         if (find.setUp().isPresent()) {
             report.addSuppressed(

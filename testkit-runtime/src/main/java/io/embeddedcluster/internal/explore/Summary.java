@@ -1,9 +1,12 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,9 @@ public record Summary(
         List<String> remarks,
         List<String> untriedKinds,
         boolean isBySwitch) {
+
+    /** Stands between the failure of a case and the difference of its state. */
+    static final String DIFFERENCE = " | At rest, ";
 
     private static final int MOST_NOTES = 10;
 
@@ -113,14 +119,32 @@ public record Summary(
                 .collect(Collectors.joining("; "));
     }
 
-    /** {@return one line for each note; notes that differ only in their numbers are one note} */
+    /** {@return one line for each note; notes that differ only in their numbers and values are one note} */
     private List<String> notes() {
         Map<String, String> lines = new LinkedHashMap<>();
         rows.forEach(row -> row.notes()
                 .forEach(note -> lines.putIfAbsent(
-                        note.replaceAll("\\d+( times)?|once|s\\b", ""),
+                        note.replaceAll("\".*?\"|\\d+( times)?|once|twice|s\\b", ""),
                         "Note: after " + row.name() + ", " + note + ".")));
         return List.copyOf(lines.values());
+    }
+
+    /** {@return one line for each failure that no rule explains; failures that differ only in their numbers are one failure} */
+    private List<String> unjudgedFailures() {
+        Map<String, String> lines = new LinkedHashMap<>();
+        rows.stream()
+                .filter(row -> row.result().category() == Result.Category.UNKNOWN
+                        && !row.failure().isEmpty())
+                .sorted(Comparator.comparing(row -> row.result() == Result.REACHED_THE_TEST))
+                .forEach(row -> lines.putIfAbsent(
+                        row.failure().replaceAll("\\d+", ""),
+                        "Not judged: after " + row.name() + ": " + row.failure()));
+        return Stream.concat(
+                        lines.values().stream().limit(MOST_NOTES),
+                        Stream.of("The file for tools has " + number(lines.size() - MOST_NOTES, "further failure")
+                                        + ".")
+                                .filter(any -> lines.size() > MOST_NOTES))
+                .toList();
     }
 
     private String title() {
@@ -155,7 +179,9 @@ public record Summary(
     /** {@return in how many cases the test has failed after a fault, and the testkit can neither blame nor clear the application} */
     private long openFailureCount() {
         return rows.stream()
-                .filter(row -> row.result() == Result.NO_WITNESS || row.result() == Result.FAULT_LASTED)
+                .filter(row -> row.result() == Result.NO_WITNESS
+                        || row.result() == Result.FAULT_LASTED
+                        || row.result() == Result.JUDGED_EARLY)
                 .count();
     }
 
@@ -189,6 +215,7 @@ public record Summary(
         }
         lines.addAll(remarks);
         rows.stream().filter(row -> row.result().isFind()).forEach(row -> lines.add("Find: " + row.failure()));
+        lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
         rows.stream()
                 .collect(Collectors.groupingBy(Row::moment, LinkedHashMap::new, Collectors.toList()))

@@ -8,6 +8,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.embeddedcluster.internal.config.SavedText;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.IOException;
 import java.io.Reader;

@@ -43,7 +43,7 @@ final class TestThread implements AutoCloseable {
         });
     }
 
-    private static OptionalInt lineOf(StackTraceElement[] stack) {
+    static OptionalInt lineOf(StackTraceElement[] stack) {
         return TestStack.testMethod(stack).stream()
                 .mapToInt(StackTraceElement::getLineNumber)
                 .findFirst();

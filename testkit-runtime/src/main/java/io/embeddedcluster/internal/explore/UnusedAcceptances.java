@@ -2,6 +2,9 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.AcceptedFinds.Line;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

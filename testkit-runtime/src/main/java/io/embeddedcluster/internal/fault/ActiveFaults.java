@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class ActiveFaults {
     private final Engine engine;
     private final List<ActiveFault> active;
     private final UnfiredFaults unfired;
+    private final List<CountDownLatch> actions = new CopyOnWriteArrayList<>();
 
     /** Begins without faults. */
     public ActiveFaults(Engine engine) {
@@ -125,6 +127,17 @@ public final class ActiveFaults {
         }
         fired.forEach(Fault::close);
         return fired.size();
+    }
+
+    /** Notes that a fault at a moment acts until a latch opens. */
+    public void noteAction(CountDownLatch end) {
+        actions.removeIf(earlier -> earlier.getCount() == 0);
+        actions.add(end);
+    }
+
+    /** {@return whether a fault at a moment acts at present} */
+    public boolean hasAction() {
+        return actions.stream().anyMatch(end -> end.getCount() > 0);
     }
 
     /** Prints one line for each fault that has ended without firing, and for each chain without its last call. */

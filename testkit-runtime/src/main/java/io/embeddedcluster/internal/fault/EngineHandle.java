@@ -91,7 +91,7 @@ public class EngineHandle implements RunningCluster {
 
     @Override
     public final Await await() {
-        return ConditionAwait.of(List.of(ClusterParts.of(this)), this::describe);
+        return ConditionAwait.of(this);
     }
 
     @Override

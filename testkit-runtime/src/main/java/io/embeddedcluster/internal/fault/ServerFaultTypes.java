@@ -39,7 +39,7 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
     Stream<FaultType> all() {
         Stream<FaultType> outages = Stream.of(
                 usualOutage(),
-                outage("short-outage", "half a second", SHORT).with(FaultType.Trait.ONLY_IN_DOUBT),
+                outage("short-outage", "half a second", SHORT).with(FaultType.Trait.ONLY_IN_REAL_TIME),
                 outage("long-outage", LongFaults.words(LongFaults.OUTAGE), LongFaults.OUTAGE)
                         .with(LASTS_LONG, HOLDS_TEST),
                 FaultType.before(

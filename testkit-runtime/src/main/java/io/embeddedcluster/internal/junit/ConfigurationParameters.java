@@ -95,6 +95,7 @@ public final class ConfigurationParameters {
                 EXPLORE,
                 ExplorationSpec.SECONDS,
                 ExplorationSpec.SHARD,
+                ExplorationSpec.ALSO,
                 ExplorationSpec.EXCEPT,
                 ExplorationSpec.FAIL,
                 WorkerSettings.WORKERS,

@@ -6,8 +6,8 @@ import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.PlanException;
 import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.junit.retry.Retries;
@@ -43,7 +43,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 final class ExploreSwitch {
 
     private static final Namespace NAMESPACE = Namespace.create(ExploreSwitch.class);
-    private static final ExploreTemplate.Attributes DEFAULTS = new ExploreTemplate.Attributes(0, 0, List.of());
+    private static final ExploreTemplate.Attributes DEFAULTS =
+            new ExploreTemplate.Attributes(0, 0, List.of(), List.of());
 
     private static volatile boolean hasHadCandidate;
 

@@ -31,7 +31,7 @@ public abstract class ExploreTemplate implements FaultTemplate {
     private static final String IN_WORKER = ", in a worker";
 
     /** The attributes of the annotation, which explains them. */
-    public record Attributes(int seconds, long seed, List<String> except) {}
+    public record Attributes(int seconds, long seed, List<String> except, List<String> also) {}
 
     /** {@return the attributes of the annotation on a method} */
     protected abstract Attributes attributes(Method test);

@@ -35,6 +35,7 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
                         : setting(test, key),
                 attributes.seed(),
                 attributes.except(),
+                attributes.also(),
                 parallelism,
                 acceptedFinds(test).of(new TestsOnClassPath(test.getRequiredTestClass())));
         return new JunitExploration(test, spec, WorkerSettings.of(key -> setting(test, key)));

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.source.QuarkusTests;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -27,6 +28,10 @@ final class SecondJunit implements TestExecutionListener {
     static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
     private static final String JUPITER = "junit-jupiter";
+
+    /** A {@code @Timeout} would count the time for which a worker holds the test. */
+    private static final Map<String, String> WITHOUT_TIMEOUTS =
+            Map.of("junit.jupiter.execution.timeout.mode", "disabled");
 
     /** JUnit reads {@code junit-platform.properties} for each new launcher, and warns if several jars have this file, as those of Kafka do. */
     private static final Launcher LAUNCHER =
@@ -55,6 +60,7 @@ final class SecondJunit implements TestExecutionListener {
                         .enableImplicitConfigurationParameters(false)
                         .configurationParameters(parameters)
                         .configurationParameter(PARALLEL, "false")
+                        .configurationParameters(SkippedTime.hasAgent() ? WITHOUT_TIMEOUTS : Map.of())
                         .parentConfigurationParameters(new Inherited(inherited))
                         .build(),
                 listener);

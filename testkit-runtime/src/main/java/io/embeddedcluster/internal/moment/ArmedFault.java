@@ -56,6 +56,7 @@ public final class ArmedFault implements Moments.Listener {
     private volatile boolean wasCutShort;
     private volatile OptionalLong recoveredNanos = OptionalLong.empty();
     private volatile boolean wasCheckedEarly;
+    private volatile int population;
     private volatile @Nullable RuntimeException problem;
 
     /**
@@ -95,13 +96,6 @@ public final class ArmedFault implements Moments.Listener {
         this.aim = aim;
         this.ofEffects = FaultCatalog.ofEffects(moments);
         moments.members().forEach(member -> ofRequests.put(member, FaultCatalog.ofRequests(moments, member)));
-    }
-
-    /** {@return a fault that only delays the request of an aim} */
-    public static ArmedFault delaying(Moments moments, Aim aim, Duration delay) {
-        ArmedFault fault = new ArmedFault(moments, aim);
-        fault.ofRequests.replaceAll((member, usual) -> List.of(LateRequest.faultType(aim.fault(), moments, delay)));
-        return fault;
     }
 
     /** {@return the names of the faults that the world has now} */
@@ -170,6 +164,11 @@ public final class ArmedFault implements Moments.Listener {
         return recoveredNanos;
     }
 
+    /** {@return how many members and sessions must come back after the fault} */
+    public int population() {
+        return population;
+    }
+
     /** {@return whether a check of effects began after the fault, and before the clients were back} */
     public boolean wasCheckedEarly() {
         return wasCheckedEarly;
@@ -218,7 +217,7 @@ public final class ArmedFault implements Moments.Listener {
     }
 
     /** Waits until the fault, which must have come, is undone or has failed. */
-    public void awaitEnd() {
+    private void awaitEnd() {
         Polling.awaitOpen("the fault is over", ACTION_LIMIT.plus(LongFaults.LONGEST), ended);
     }
 
@@ -234,6 +233,7 @@ public final class ArmedFault implements Moments.Listener {
         Hit now = Hit.now(faultType, occurrence, aim.call(), moments, test);
 
         hit = now;
+        moments.members().forEach(member -> member.active().noteAction(ended));
         occurrence.member().engine().record("fault-fired", now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.
         Thread thread = new Thread(
@@ -246,7 +246,7 @@ public final class ArmedFault implements Moments.Listener {
     private void act(FaultType faultType, HeldMoment held) {
         try {
             boolean needsRecovery = !faultType.traits().contains(FaultType.Trait.LEAVES_NO_TRACE);
-            int population = needsRecovery ? moments.population() : 0;
+            population = needsRecovery ? moments.population() : 0;
             faultType.action().ifPresent(action -> action.accept(held));
             hadTarget = held.hasTarget();
             if (!hadTarget) {
@@ -273,7 +273,7 @@ public final class ArmedFault implements Moments.Listener {
     }
 
     /** Waits until the fault is over, the clients are back, and the application is quiet. It does nothing before the fault. */
-    public void awaitRest() {
+    private void awaitQuiet() {
         if (hit != null) {
             awaitEnd();
             Quiet.await(
@@ -297,7 +297,7 @@ public final class ArmedFault implements Moments.Listener {
         if (ended.getCount() > 0) {
             wasCheckedEarly = true;
         }
-        awaitRest();
+        awaitQuiet();
         long beginNanos =
                 recoveredNanos.orElseGet(System::nanoTime) + (hit.lastsLong() ? LongFaults.AFTERMATH.toNanos() : 0);
         return Polling.askEvery(

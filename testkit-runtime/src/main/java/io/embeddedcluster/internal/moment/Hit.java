@@ -66,9 +66,9 @@ public record Hit(
         return isCall() && faultType.verdict().isPresent();
     }
 
-    /** {@return whether a fault of the servers has come at a read or a write} */
-    public boolean delaysCall() {
-        return isCall() && occurrence.role() != RequestRole.SENDS && !strikesApplication();
+    /** {@return whether the fault shows its harm only if other clients work while it lasts} */
+    public boolean needsOtherWork() {
+        return isOnlyOvertaken() || (lastsLong() && !faultType.has(FaultType.Trait.HOLDS_TEST));
     }
 
     /** {@return whether the fault only lets other clients overtake a request} */
@@ -79,11 +79,6 @@ public record Hit(
     boolean strikesApplication() {
         return !Collections.disjoint(
                 faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT));
-    }
-
-    /** {@return whether a repetition of the request leaves the same data} */
-    public boolean isIdempotent() {
-        return occurrence.member().adapter().isIdempotent(occurrence.request());
     }
 
     private boolean isWrite() {

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.moment;
 
-import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -10,8 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lets other clients overtake one request, and does nothing else. A delay can also cause a true bug, through a timer. So the fault has no target if
- * the client leaves, if a key expires, or if a client gets a message meanwhile.
+ * Lets other clients overtake one request, and does nothing else.
  *
  * <p>Threading: any thread.
  */
@@ -23,16 +21,9 @@ final class LateRequest implements Moments.Listener {
 
     private final String peer;
     private volatile boolean isOvertaken;
-    private volatile boolean hasReceipt;
 
     private LateRequest(String peer) {
         this.peer = peer;
-    }
-
-    static FaultType faultType(String name, Moments moments, Duration delay) {
-        return FaultType.before(name, 0, "the request to {node} was late", api -> true)
-                .with(FaultType.Trait.LEAVES_NO_TRACE)
-                .does(context -> hold(context, moments, delay));
     }
 
     /** {@return the fault of a plan, which holds a write while other clients work} */
@@ -49,39 +40,17 @@ final class LateRequest implements Moments.Listener {
                     Runnable removal = moments.listen(others);
                     try {
                         context.sleepWhileConnected(OVERTAKING);
-                        context.reportTarget(others.isOvertaken || others.hasReceipt);
+                        context.reportTarget(others.isOvertaken);
                     } finally {
                         removal.run();
                     }
                 });
     }
 
-    private static void hold(FaultContext context, Moments moments, Duration delay) {
-        LateRequest others = new LateRequest(context.request().peer());
-        Runnable removal = moments.listen(others);
-        try {
-            long expiredBefore = expiredCount(moments);
-            context.sleepWhileConnected(delay);
-            context.reportTarget(others.isOvertaken
-                    && !others.hasReceipt
-                    && !context.isDisconnected()
-                    && expiredCount(moments) == expiredBefore);
-        } finally {
-            removal.run();
-        }
-    }
-
-    private static long expiredCount(Moments moments) {
-        return moments.members().stream()
-                .mapToLong(member -> member.adapter().expiredCount())
-                .sum();
-    }
-
     @Override
     public Optional<Verdict> at(Occurrence occurrence) {
-        if (occurrence.isReceipt()) {
-            hasReceipt = true;
-        } else if (!occurrence.isEffect() && !occurrence.request().peer().equals(peer)) {
+        if (occurrence.isReceipt()
+                || (!occurrence.isEffect() && !occurrence.request().peer().equals(peer))) {
             isOvertaken = true;
         }
         return Optional.empty();

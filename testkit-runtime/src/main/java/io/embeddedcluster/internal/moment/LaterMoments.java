@@ -132,7 +132,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
             Function<Occurrence, List<MomentCounts.Option>> options = FaultCatalog.options(moments);
             places.forEach((place, call) -> options.apply(call.occurrence()).stream()
                     .filter(option -> option.side() == place.side()
-                            && option.isPlanned()
+                            && option.isPlanned(true)
                             && (call.occurrence().isWork() || !option.lastsLong()))
                     .sorted(Comparator.comparingInt(MomentCounts.Option::rank))
                     .forEach(option -> faults.add(new SecondFault(

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.SendLog.Send;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -16,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -57,7 +59,11 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         }
     }
 
+    /** An occurrence after the end of the test method. */
+    private record Late(Occurrence occurrence, Optional<Send> send, Duration delay) {}
+
     private final Moments moments;
+    private final List<Late> late = new ArrayList<>();
     private final WrongAddresses wrongAddresses;
     private final Map<String, Tally> bySubject = new LinkedHashMap<>();
     private final Map<String, Tally> ofAnyClient = new LinkedHashMap<>();
@@ -79,6 +85,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final TestStack test = new TestStack();
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
+    private OptionalLong endNanos = OptionalLong.empty();
     private long stepCount;
     private int lookCount;
     private boolean hasTestReceived;
@@ -108,12 +115,17 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
-        stepCount += occurrence.side() == FaultType.Side.AFTER ? 1 : 0;
-        if (stepCount > MOST_STEPS) {
+        stepCount += occurrence.side() == FaultType.Side.AFTER && endNanos.isEmpty() ? 1 : 0;
+        if (stepCount > MOST_STEPS || late.size() == MOST_STEPS) {
             return Optional.empty();
         }
         wrongAddresses.add(occurrence);
-        countAllNames(occurrence, sendLog.add(occurrence));
+        Optional<Send> send = sendLog.add(occurrence);
+        if (endNanos.isPresent()) {
+            late.add(new Late(occurrence, send, Duration.ofNanos(System.nanoTime() - endNanos.getAsLong())));
+        } else {
+            countAllNames(occurrence, send);
+        }
         sendingThreads.add(occurrence);
         callsOfTest.add(occurrence);
         successors.add(occurrence);
@@ -134,6 +146,9 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     /** The test waits for the answer at present if the client is its own. */
     @Override
     public synchronized Optional<Verdict> besideWork(Occurrence occurrence) {
+        if (endNanos.isPresent()) {
+            return Optional.empty();
+        }
         boolean isFirst = !wide.containsKey(occurrence.wideName());
         if (isFirst
                 && occurrence.role() == RequestRole.STARTS
@@ -236,6 +251,24 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
             tally.counts.merge(occurrence.side(), 1, Integer::sum);
             send.ifPresent(tally.sends.computeIfAbsent(occurrence.side(), first -> new ArrayList<>())::add);
         }
+    }
+
+    /** From now on, an occurrence counts only after {@link #countLateWork}. */
+    public synchronized void testHasEnded() {
+        endNanos = OptionalLong.of(System.nanoTime());
+    }
+
+    /**
+     * Counts the work after the end of the test method, and returns how long it has lasted.
+     *
+     * @param background the kinds of steps that an idle application makes too
+     */
+    public synchronized Duration countLateWork(Set<String> background) {
+        List<Late> work = late.stream()
+                .filter(each -> !background.containsAll(each.occurrence().stepNames()))
+                .toList();
+        work.forEach(each -> countAllNames(each.occurrence(), each.send()));
+        return work.isEmpty() ? Duration.ZERO : work.get(work.size() - 1).delay();
     }
 
     /** Stops counting. */

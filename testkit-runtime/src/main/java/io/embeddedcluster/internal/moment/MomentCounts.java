@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,9 +40,9 @@ public record MomentCounts(
     public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits)
             implements Serializable {
 
-        /** {@return false if only an experiment of the judge has this fault} */
-        public boolean isPlanned() {
-            return !traits.contains(FaultType.Trait.ONLY_IN_DOUBT);
+        /** {@return whether a plan with or without skipped time has this fault} */
+        public boolean isPlanned(boolean skipsTime) {
+            return skipsTime ? !traits.contains(FaultType.Trait.ONLY_IN_REAL_TIME) : !lastsLong();
         }
 
         /** {@return whether the fault outlasts the waits of a test} */
@@ -84,15 +85,10 @@ public record MomentCounts(
             return calls(side).stream().filter(call -> !ofTest.contains(call)).toList();
         }
 
-        /** {@return this moment for a run in real time} */
-        public Moment withoutLongFaults() {
+        /** {@return this moment with only some of its faults} */
+        public Moment only(Predicate<Option> some) {
             return new Moment(
-                    name,
-                    role,
-                    counts,
-                    faultTypes.stream().filter(each -> !each.lastsLong()).toList(),
-                    inputCalls,
-                    unusualCalls);
+                    name, role, counts, faultTypes.stream().filter(some).toList(), inputCalls, unusualCalls);
         }
 
         /** {@return whether all occurrences are input of the test} */

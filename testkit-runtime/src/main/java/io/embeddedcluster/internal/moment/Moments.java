@@ -91,7 +91,8 @@ public final class Moments implements AutoCloseable {
         this.members = members;
     }
 
-    List<ClusterParts> members() {
+    /** {@return the members of the world} */
+    public List<ClusterParts> members() {
         return members.get();
     }
 
@@ -116,7 +117,7 @@ public final class Moments implements AutoCloseable {
     }
 
     /** {@return the code of the test; empty for a command} */
-    Optional<TestCode> testCode() {
+    public Optional<TestCode> testCode() {
         return testCode;
     }
 
@@ -217,13 +218,6 @@ public final class Moments implements AutoCloseable {
     /** {@return whether a thread is busy with the start of an application context} */
     boolean isContextLoading() {
         return starterOfContext.filter(TestStack::loadsContext).isPresent();
-    }
-
-    /** {@return the classes that wait on the present thread; empty if the wait belongs to a client or to the application, and not to a test} */
-    public Set<String> classesInWaitOfTest() {
-        return TestStack.waitingClasses(
-                libraryPackages(),
-                name -> testCode.filter(code -> code.isOfMainSources(name)).isPresent());
     }
 
     /** {@return the {@link SystemAdapter#libraryPackages} of all members} */

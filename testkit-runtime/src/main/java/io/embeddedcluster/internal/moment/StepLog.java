@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,7 +128,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     private final List<Effect> effects = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final StaleWrites staleWrites = new StaleWrites();
-    private long workNanos = System.nanoTime();
+
     private Runnable removal = () -> {};
 
     private StepLog() {}
@@ -239,9 +238,6 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         if (tally.firstNanos.size() < MOST_TIMES) {
             tally.firstNanos.add(tally.lastNanos);
         }
-        if (isWork) {
-            workNanos = tally.lastNanos;
-        }
     }
 
     /** {@return the kinds of steps so far, in the order of their first steps} */
@@ -275,11 +271,6 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** {@return the stories of the lost updates, under names that are equal in each run} */
     public synchronized Map<String, String> staleWrites() {
         return staleWrites.stories();
-    }
-
-    /** {@return the time since the last step that is work} */
-    public synchronized Duration sinceWork() {
-        return Duration.ofNanos(System.nanoTime() - workNanos);
     }
 
     /** {@return a text in which each client has the name of its instance, its id or a number, instead of its address} */

@@ -1,14 +1,11 @@
 package io.embeddedcluster.internal.moment;
 
-import io.embeddedcluster.internal.engine.Polling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,8 +17,6 @@ public final class TestStack {
     /** Quarkus calls the test method itself. */
     private static final List<String> OF_JUNIT = List.of("org.junit.platform.", "io.quarkus.test.junit.");
 
-    private static final String INTERNAL = "io.embeddedcluster.internal.";
-    private static final List<String> OF_AGENT = List.of(INTERNAL + "agent.");
     private static final List<String> OF_CONTEXT = List.of("org.springframework.context.");
 
     private final Thread test = Thread.currentThread();
@@ -63,27 +58,6 @@ public final class TestStack {
                 .toList();
         return called.size() < failure.getStackTrace().length
                 && oldestFirst(called).stream().limit(1).anyMatch(frame -> isIn(packages, frame));
-    }
-
-    /**
-     * Returns the classes of the wait that the present thread has just ended; empty if the wait is in a client, in the application or in a framework.
-     * Only for a task that the agent runs after a wait. The testkit's own classes compare times of several threads, except for {@link Polling}.
-     */
-    static Set<String> waitingClasses(List<String> clientPackages, Predicate<String> isOfApplication) {
-        List<StackTraceElement> frames = Stream.of(Thread.currentThread().getStackTrace())
-                .dropWhile(frame -> !isIn(OF_AGENT, frame))
-                .takeWhile(frame -> !isIn(OF_JUNIT, frame))
-                .toList();
-        if (frames.stream()
-                .anyMatch(frame -> isIn(clientPackages, frame)
-                        || isIn(OF_CONTEXT, frame)
-                        || isOfApplication.test(frame.getClassName()))) {
-            return Set.of();
-        }
-        return frames.stream()
-                .map(StackTraceElement::getClassName)
-                .filter(name -> !name.startsWith(INTERNAL) || name.equals(Polling.class.getName()))
-                .collect(Collectors.toSet());
     }
 
     /** {@return whether the test method itself calls a class of these packages at present} */

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.overview;
 
-import io.embeddedcluster.internal.explore.Shard;
 import io.embeddedcluster.internal.explore.Summary;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Result.Category;
+import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.util.Comparator;
 import java.util.List;

@@ -71,6 +71,11 @@ public final class TestCode {
         return originOf(className) == Origin.MAIN;
     }
 
+    /** {@return whether the class with this name comes from the sources of the test} */
+    public boolean isOfTestSources(String className) {
+        return originOf(className) == Origin.TEST;
+    }
+
     /** {@return the code on the stack of the present thread} */
     public Caller caller() {
         List<Class<?>> ofProject = STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)

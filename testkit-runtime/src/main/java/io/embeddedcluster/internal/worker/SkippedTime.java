@@ -51,7 +51,7 @@ public final class SkippedTime {
         return REAL_TICKS;
     }
 
-    /** Lets a thread execute a task as soon as its present or next park or sleep has ended. A later call replaces the task. */
+    /** Lets a thread execute a task as soon as its present or next park, sleep or wait on a monitor has ended. A later call replaces the task. */
     public static void afterNextWait(Thread thread, Runnable task) {
         call("afterNextWait", thread, task);
     }
@@ -61,7 +61,12 @@ public final class SkippedTime {
         return call("waitBeginNanos").map(Long.class::cast).orElseThrow();
     }
 
-    /** From now on, these classes read an earlier time on the present thread. They must have read no clock for so long. */
+    /** {@return whether the last wait of the present thread has lasted until its deadline} Only for a task of {@link #afterNextWait}. */
+    public static boolean hasTimedOut() {
+        return call("hasTimedOut").map(Boolean.class::cast).orElseThrow();
+    }
+
+    /** From now on, these classes read an earlier time on the present thread. */
     public static void hideTime(Set<String> classes, long nanos) {
         call("hideTime", classes, nanos);
     }

@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.report.Report;
+import io.embeddedcluster.internal.rest.PlainRest;
 import io.embeddedcluster.internal.toxiproxy.ToxiproxyServer;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Await;
@@ -290,7 +291,7 @@ public final class JoinedWorld implements World {
 
     @Override
     public Await await() {
-        return ConditionAwait.of(clusters, timeline::describe);
+        return ConditionAwait.of(clusters, timeline::describe, (await, timeout) -> PlainRest.await(moments, await));
     }
 
     @Override

@@ -13,6 +13,6 @@ final class ExploreRuns extends ExploreTemplate {
     protected Attributes attributes(Method test) {
         ExploreTest explore =
                 AnnotationSupport.findAnnotation(test, ExploreTest.class).orElseThrow();
-        return new Attributes(explore.seconds(), explore.seed(), List.of(explore.except()));
+        return new Attributes(explore.seconds(), explore.seed(), List.of(explore.except()), List.of(explore.also()));
     }
 }

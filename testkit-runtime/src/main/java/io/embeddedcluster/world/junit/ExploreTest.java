@@ -37,4 +37,7 @@ public @interface ExploreTest {
 
     /** {@return the faults and moments to leave out, as the summary names them; a part of a name is enough, as in {@code kill-instance}} */
     String[] except() default {};
+
+    /** {@return the faults to add that only some deployments have, such as {@code read-only}} */
+    String[] also() default {};
 }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -2,8 +2,10 @@ package io.embeddedcluster.internal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.judge.Observation;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Plan;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.LaterMoments;
 import java.time.Duration;
@@ -26,11 +28,12 @@ class AgendaTest {
         return new Agenda(new Plan(cases, further), EarlierResults.NONE, 1, (pair, second) -> true);
     }
 
-    private static Optional<Observed> run(String note, LaterMoments.SecondFault... seconds) {
-        return Optional.of(new Observed(
-                new Observation(Observation.Faults.WERE_UNDONE, null),
+    private static Optional<RunReport> run(String note, LaterMoments.SecondFault... seconds) {
+        return Optional.of(new RunReport(
+                RunRecord.passed(RunRecord.Faults.WERE_UNDONE, List.of()),
                 "",
                 List.of(note),
+                Duration.ZERO,
                 Duration.ZERO,
                 List.of(seconds)));
     }

@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.IOException;
 import java.nio.file.Files;

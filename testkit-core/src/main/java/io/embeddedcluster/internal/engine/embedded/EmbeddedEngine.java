@@ -179,6 +179,11 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
+    public Optional<Map<String, List<String>>> values() {
+        return isClosed() ? Optional.empty() : new EnsembleQuestions(running).values();
+    }
+
+    @Override
     public Groups groups() {
         return groups;
     }

@@ -1,11 +1,13 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.judge.check.EnsembleTruth;
 import io.embeddedcluster.internal.judge.check.QuorumContent;
 import io.embeddedcluster.internal.judge.check.QuorumReplica;
 import io.embeddedcluster.internal.judge.check.TermStart;
 import io.embeddedcluster.internal.judge.check.ZnodeState;
+import io.embeddedcluster.internal.kafka.znode.ZnodePaths;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
 import io.embeddedcluster.internal.zookeeper.ServerSnapshot;
 import io.embeddedcluster.internal.zookeeper.replicated.StateSnapshot;
@@ -25,8 +27,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /** Asks the quorum nodes for the state that a check needs. Threading: any thread but an event loop. */
@@ -64,6 +68,22 @@ final class EnsembleQuestions {
                 .termStarts()
                 .forEach((term, zxids) -> zxids.forEach(zxid -> termStarts.add(new TermStart(zxid, term))));
         return new EnsembleTruth(replicas, awaitedIndex, acknowledged, termStarts);
+    }
+
+    /** {@return the values of the application's znodes; empty without a quorum leader} */
+    Optional<Map<String, List<String>>> values() {
+        if (running.quorum().isEmpty()) {
+            return Optional.of(Map.of());
+        }
+        Predicate<String> isLeftOut = running.brokers().isEmpty() ? any -> false : ZnodePaths::isOfBrokers;
+        try {
+            return running.quorumLeaderId()
+                    .flatMap(any -> EnsembleSessions.bestInformed(
+                            running.quorum(), "show its values", server -> server.values(isLeftOut)))
+                    .flatMap(StoredValues::result);
+        } catch (IllegalStateException | RejectedExecutionException noAnswer) {
+            return Optional.empty();
+        }
     }
 
     private SortedMap<Integer, ServerSnapshot> settled(long awaitedIndex, long zxidToCompare) {

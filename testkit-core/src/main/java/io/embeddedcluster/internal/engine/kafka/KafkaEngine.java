@@ -85,6 +85,11 @@ public interface KafkaEngine extends Engine {
         return Map.of();
     }
 
+    /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#values}} */
+    default Optional<Map<String, List<String>>> values() {
+        return Optional.of(Map.of());
+    }
+
     /** {@return the consumer groups} */
     Groups groups();
 

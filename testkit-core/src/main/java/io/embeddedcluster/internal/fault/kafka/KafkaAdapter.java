@@ -173,6 +173,9 @@ final class KafkaAdapter extends SystemAdapter {
                 Map.of("org.apache.kafka.clients.producer.KafkaProducer.send", "topic"),
                 Set.of(
                         "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
+                        "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"),
+                Set.of(
+                        "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
                         "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"));
     }
 
@@ -195,11 +198,6 @@ final class KafkaAdapter extends SystemAdapter {
                     new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());
         }
         return faultTypes;
-    }
-
-    @Override
-    public boolean isIdempotent(EdgeRequest request) {
-        return request.api().equals("DELETE") || request.api().equals("SET_DATA");
     }
 
     @Override
@@ -258,6 +256,11 @@ final class KafkaAdapter extends SystemAdapter {
     @Override
     public Map<String, MessageCounts> messageCounts() {
         return engine.messageCounts();
+    }
+
+    @Override
+    public Optional<Map<String, List<String>>> values() {
+        return engine.values();
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class AclStore {
     public AclStore(Host host, ZnodeStore tree, Runnable whenRead) {
         this.host = host;
         this.tree = tree;
-        this.znode = new WatchedZnode<>(host, tree, ZnodePaths.CONFIG + "/acls", new AclFormat(), whenRead);
+        this.znode = new WatchedZnode<>(host, tree, ZnodePaths.CONFIG_ACLS, new AclFormat(), whenRead);
     }
 
     /** {@return all ACLs, oldest first} */

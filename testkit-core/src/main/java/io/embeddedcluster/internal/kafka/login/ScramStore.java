@@ -46,7 +46,7 @@ public final class ScramStore {
      * @param whenRead runs each time that the credentials have been read
      */
     public void watch(Runnable whenRead) {
-        znode = new WatchedZnode<>(host, tree, ZnodePaths.CONFIG + "/scram", new AlteredCredential.Format(), whenRead);
+        znode = new WatchedZnode<>(host, tree, ZnodePaths.CONFIG_SCRAM, new AlteredCredential.Format(), whenRead);
     }
 
     private WatchedZnode<AlteredCredential> znode() {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuotaStore implements ZnodeStore.Listener {
 
-    private static final String PATH = ZnodePaths.CONFIG + "/quotas";
+    private static final String PATH = ZnodePaths.CONFIG_QUOTAS;
 
     private final Host host;
     private final ZnodeStore tree;

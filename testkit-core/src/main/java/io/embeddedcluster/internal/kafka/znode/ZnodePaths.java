@@ -29,6 +29,12 @@ public final class ZnodePaths {
     public static final String CONFIG_GROUPS = "/config/groups";
     /** The subscriptions to client metrics. Kafka 3.9 has them only in KRaft mode. */
     public static final String CONFIG_CLIENT_METRICS = "/config/client-metrics";
+    /** The quotas of all clients. Only our brokers have this znode. */
+    public static final String CONFIG_QUOTAS = "/config/quotas";
+    /** All ACLs. Only our brokers have this znode. */
+    public static final String CONFIG_ACLS = "/config/acls";
+    /** The credentials for SCRAM. Only our brokers have this znode. */
+    public static final String CONFIG_SCRAM = "/config/scram";
     /** The parent of requests from tools. */
     public static final String ADMIN = "/admin";
     /** Has an empty child for each topic to delete. Each completed deletion increases its version. */
@@ -63,7 +69,20 @@ public final class ZnodePaths {
             "/log_dir_event_notification",
             "/cluster");
 
+    private static final List<String> WITH_DATA =
+            List.of(CONTROLLER, CONTROLLER_EPOCH, CLUSTER_ID, FEATURE, CONFIG_QUOTAS, CONFIG_ACLS, CONFIG_SCRAM);
+
+    private static final List<String> WITH_CHILDREN = List.of(
+            BROKER_IDS, TOPICS, CONFIG_TOPICS, CONFIG_BROKERS, CONFIG_GROUPS, CONFIG_CLIENT_METRICS, DELETE_TOPICS);
+
     private ZnodePaths() {}
+
+    /** {@return whether the brokers write a znode} An application can have its own znodes below a parent such as {@code /config}. */
+    public static boolean isOfBrokers(String path) {
+        return PERSISTENT.contains(path)
+                || WITH_DATA.contains(path)
+                || WITH_CHILDREN.stream().anyMatch(parent -> path.startsWith(parent + "/"));
+    }
 
     /** {@return the registration of a broker} */
     public static String broker(int nodeId) {

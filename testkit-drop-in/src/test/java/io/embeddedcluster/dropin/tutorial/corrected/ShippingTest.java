@@ -27,7 +27,7 @@ class ShippingTest {
     @Autowired
     JdbcTemplate database;
 
-    @ExploreTest(except = "read-only")
+    @ExploreTest
     void eachOrderIsShippedOnce() {
         database.update("delete from shipments");
 

@@ -130,7 +130,12 @@ final class JmsAdapter extends SystemAdapter {
                 Set.of(
                         "org.apache.activemq.ActiveMQMessageConsumer.beforeMessageIsConsumed",
                         "org.apache.activemq.artemis.jms.client.ActiveMQMessage.doBeforeReceive",
-                        "org.apache.qpid.jms.JmsMessageConsumer.copy"));
+                        "org.apache.qpid.jms.JmsMessageConsumer.copy"),
+                Set.of(
+                        "org.apache.activemq.ActiveMQMessageConsumer.receive",
+                        "org.apache.activemq.artemis.jms.client.ActiveMQMessageConsumer.receive",
+                        "org.apache.qpid.jms.JmsMessageConsumer.receive",
+                        "org.springframework.jms.core.JmsTemplate.receiveSelected"));
     }
 
     @Override

@@ -125,7 +125,10 @@ final class RabbitAdapter extends SystemAdapter {
                 Set.of(
                         "com.rabbitmq.client.impl.ChannelN.basicGet",
                         "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",
-                        "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer.executeListener"));
+                        "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer.executeListener"),
+                Set.of(
+                        "org.springframework.amqp.rabbit.core.RabbitTemplate.receive",
+                        "org.springframework.amqp.rabbit.core.RabbitTemplate.receiveAndConvert"));
     }
 
     @Override

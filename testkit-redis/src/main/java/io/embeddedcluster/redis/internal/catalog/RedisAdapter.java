@@ -4,6 +4,7 @@ import static io.embeddedcluster.internal.application.UrlParts.encoded;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -36,8 +37,7 @@ final class RedisAdapter extends SystemAdapter {
     private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
     private static final Set<String> RECEIVING = Vocabulary.words(
             "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX ZMPOP BZPOPMIN BZPOPMAX BZMPOP");
-    private static final Set<String> IDEMPOTENT = Vocabulary.words(
-            "SET SETEX PSETEX MSET HSET HMSET HDEL SADD SREM ZREM PFADD DEL UNLINK EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST XACK XDEL");
+
     private static final Set<String> REPLACING = Vocabulary.words("SET SETEX PSETEX MSET DEL UNLINK");
 
     private static final Pattern ERROR_CODE = Pattern.compile("\\berror=\"([A-Z]+) ");
@@ -110,11 +110,6 @@ final class RedisAdapter extends SystemAdapter {
     }
 
     @Override
-    public boolean isIdempotent(EdgeRequest request) {
-        return IDEMPOTENT.contains(request.api());
-    }
-
-    @Override
     public boolean replacesValue(EdgeRequest request) {
         return REPLACING.contains(request.api());
     }
@@ -125,13 +120,13 @@ final class RedisAdapter extends SystemAdapter {
     }
 
     @Override
-    public long expiredCount() {
-        return operator.engine().expiredCount();
+    public void expire(EdgeRequest request) {
+        operator.engine().endLeases(address -> request.peer().endsWith(" " + address));
     }
 
     @Override
-    public void expire(EdgeRequest request) {
-        operator.engine().endLeases(address -> request.peer().endsWith(" " + address));
+    public Optional<Map<String, List<String>>> values() {
+        return operator.engine().values();
     }
 
     @Override
@@ -184,6 +179,18 @@ final class RedisAdapter extends SystemAdapter {
                 .filter(each -> each.getValue() >= MANY_ERRORS)
                 .map(each -> each.getKey() + " " + each.getValue() + " times")
                 .toList();
+    }
+
+    @Override
+    public ClientCalls clientCalls() {
+        return new ClientCalls(
+                Map.of(),
+                Set.of(),
+                Set.of(
+                        "redis.clients.jedis.Jedis.blpop",
+                        "redis.clients.jedis.Jedis.brpop",
+                        "redis.clients.jedis.UnifiedJedis.blpop",
+                        "redis.clients.jedis.UnifiedJedis.brpop"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.engine;
 
+import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
@@ -10,12 +11,15 @@ import io.embeddedcluster.redis.internal.check.ServerView;
 import io.embeddedcluster.redis.internal.check.Servers;
 import io.embeddedcluster.redis.internal.node.Inspection;
 import io.embeddedcluster.redis.internal.node.RedisNode;
+import io.embeddedcluster.redis.internal.slots.HashSlot;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,6 +59,31 @@ final class LiveServers implements Servers {
                 .flatMap(slot -> ask(slot, Inspection::view).stream())
                 .map(view -> chosen.stream().allMatch(view.node()::equals) ? view : view.replaced())
                 .toList();
+    }
+
+    /** {@return the values of the present masters; empty unless each slot has exactly one master} */
+    Optional<Map<String, List<String>>> values() {
+        try {
+            List<ServerView> masters =
+                    views().stream().filter(ServerView::isMaster).toList();
+            int claimedCount = masters.stream()
+                    .mapToInt(master -> master.slots()
+                            .map(part -> part.owned().cardinality())
+                            .orElse(HashSlot.COUNT))
+                    .sum();
+            if (claimedCount != HashSlot.COUNT || !topology.get().servesAllSlots()) {
+                return Optional.empty();
+            }
+            StoredValues values = new StoredValues();
+            for (ServerView master : masters) {
+                if (ask(master.node(), server -> server.addKeysTo(values)).isEmpty()) {
+                    return Optional.empty();
+                }
+            }
+            return values.result();
+        } catch (IllegalStateException | RejectedExecutionException noAnswer) {
+            return Optional.empty();
+        }
     }
 
     @Override

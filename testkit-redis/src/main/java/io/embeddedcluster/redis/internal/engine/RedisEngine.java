@@ -57,6 +57,7 @@ public final class RedisEngine extends ServersEngine {
     private final List<FrozenTopology> frozenTopologies = new ArrayList<>();
 
     private final WriteLedger ledger = new WriteLedger();
+    private final LiveServers servers;
     private final RedisChecker checker;
     private final RedisRecording recording;
     private final RedisHistory history;
@@ -69,7 +70,7 @@ public final class RedisEngine extends ServersEngine {
     private RedisEngine(LiveNodes live, ServerPlan plan) {
         super(live, plan);
         this.recording = new RedisRecording(live.journal()::tick);
-        LiveServers servers = new LiveServers(live, slots, this::topology);
+        this.servers = new LiveServers(live, slots, this::topology);
         this.checker = new RedisChecker(ledger, servers);
         this.history = new RedisHistory(
                 this,
@@ -239,11 +240,8 @@ public final class RedisEngine extends ServersEngine {
     }
 
     @Override
-    public long expiredCount() {
-        return slots.stream()
-                .mapToLong(slot -> slot.ask("count the expired keys", RedisNode::expiredCount)
-                        .orElse(0L))
-                .sum();
+    public Optional<Map<String, List<String>>> values() {
+        return isClosed() ? Optional.empty() : servers.values();
     }
 
     @Override

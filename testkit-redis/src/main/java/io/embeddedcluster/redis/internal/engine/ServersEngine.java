@@ -132,8 +132,8 @@ public abstract class ServersEngine extends LiveEngine {
         return 0;
     }
 
-    /** {@return how many keys of the running servers have expired; 0 for real servers} */
-    public long expiredCount() {
-        return 0;
+    /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#values}} */
+    public Optional<Map<String, List<String>>> values() {
+        return Optional.of(Map.of());
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.check.DataDigest;
@@ -80,6 +81,14 @@ public final class Inspection {
                     .forEach(entry -> ids.add(entry.id().toString()));
         }
         return Optional.of(ids);
+    }
+
+    /** Adds the keys without a lifetime to some values, and returns these values. */
+    public StoredValues addKeysTo(StoredValues values) {
+        for (int i = 0; i < databases.size(); i++) {
+            KeyValues.collect(databases.get(i), i, values);
+        }
+        return values;
     }
 
     /** {@return the digest of all data} */

@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.redis.internal.command.ClientState;
-import io.embeddedcluster.redis.internal.command.insight.Statistics;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 import io.embeddedcluster.redis.internal.slots.SlotOwner;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -93,11 +92,6 @@ public final class RedisNode implements NodeProgram {
     /** Lets the short-lived keys expire that the clients with these addresses have changed last, while the edge had rules. Returns their number. */
     public int endLeases(Predicate<String> addresses) {
         return server.endLeases(addresses);
-    }
-
-    /** {@return how many keys have expired} */
-    public long expiredCount() {
-        return server.statistics.count(Statistics.Counter.EXPIRED_KEYS);
     }
 
     /** Evicts some keys of a master as far as the policy allows it, and returns their number. */

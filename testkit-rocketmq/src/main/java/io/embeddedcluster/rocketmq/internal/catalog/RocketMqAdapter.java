@@ -90,7 +90,8 @@ final class RocketMqAdapter extends SystemAdapter {
                 Set.of(
                         "org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll",
                         "org.apache.rocketmq.client.impl.consumer.ConsumeMessageConcurrentlyService$ConsumeRequest.run",
-                        "org.apache.rocketmq.client.impl.consumer.ConsumeMessageOrderlyService$ConsumeRequest.run"));
+                        "org.apache.rocketmq.client.impl.consumer.ConsumeMessageOrderlyService$ConsumeRequest.run"),
+                Set.of("org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll"));
     }
 
     @Override

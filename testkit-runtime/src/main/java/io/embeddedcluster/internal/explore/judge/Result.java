@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.explore.judge;
 
 /** How a case has ended: the class of the result, and its one reason. */
-public enum Result implements Decision {
+public enum Result {
     PASSED(Category.PASSED, "passed"),
     VIOLATION(Category.VIOLATION, "violation"),
     SAME_VIOLATION(Category.VIOLATION, "violation like an earlier case"),
@@ -13,10 +13,11 @@ public enum Result implements Decision {
     NOT_IN_REAL_TIME(Category.UNKNOWN, "failed again and again, but not in the run that was to show it"),
     REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call"),
     START_FAILED(Category.UNKNOWN, "the start ended with an error, as it may"),
-    NO_WITNESS(Category.UNKNOWN, "failed too soon to show a stall, and the history does not prove a bug"),
+    NO_WITNESS(Category.UNKNOWN, "failed, and no rule shows a bug"),
+    /** Only the files of earlier releases have this result. */
     FAULT_LASTED(Category.UNKNOWN, "failed before the application could recover"),
     JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),
-    ASSUMES_TIME(Category.UNKNOWN, "the test also fails if the request only comes late"),
+    ASSUMES_TIME(Category.UNKNOWN, "the test also fails if only time passes"),
     DIVERTED(Category.UNKNOWN, "the application moved a message to another place"),
     SHORT_TIMERS(Category.UNKNOWN, "the servers gave up a message sooner than real servers"),
     CUT_SHORT(Category.UNKNOWN, "the test passed before the fault was over"),

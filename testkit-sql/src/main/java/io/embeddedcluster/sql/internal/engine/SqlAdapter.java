@@ -139,6 +139,13 @@ final class SqlAdapter extends SystemAdapter {
     }
 
     @Override
+    public Optional<Map<String, List<String>>> values() {
+        return engine.database().isFresh() || !hasRealServer()
+                ? new TableValues(engine.database().login()).read()
+                : Optional.of(Map.of());
+    }
+
+    @Override
     public List<String> factsForCauses() {
         return engine.facts();
     }

@@ -23,6 +23,10 @@ import java.util.regex.Pattern;
 
 /** Runs the calls that arrive for one database of H2. If a socket closes, its transaction is rolled back. Threading: one thread for each socket. */
 public final class MemoryServer implements AutoCloseable {
+    /** A login with this property does not run the script that the URL names after {@code INIT}. H2 runs it for each other connection. */
+    public static final String WITHOUT_SCRIPT = "embeddedcluster.withoutScript";
+
+    private static final Pattern SCRIPT = Pattern.compile("(?is);INIT=(?:\\\\.|[^;\\\\])*+");
     private static final Pattern NAMED = Pattern.compile("(?s)jdbc:h2:mem:[^;]+.*");
     private static final Set<String> NOT_FOUND = Set.of("90013", "90146");
 
@@ -96,7 +100,9 @@ public final class MemoryServer implements AutoCloseable {
     private void serve(Socket socket) {
         List<Connection> own = new ArrayList<>();
         PendingCall.Opener opener = login -> {
-            Connection connection = DriverManager.getConnection(h2Url, login);
+            String url =
+                    login.containsKey(WITHOUT_SCRIPT) ? SCRIPT.matcher(h2Url).replaceAll("") : h2Url;
+            Connection connection = DriverManager.getConnection(url, login);
             own.add(connection);
             open.add(connection);
             return connection;

@@ -1,6 +1,7 @@
 package io.embeddedcluster.zeromq.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -9,6 +10,7 @@ import io.embeddedcluster.zeromq.internal.wire.LinkNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The moments of the sockets at both ends of a link. */
@@ -58,6 +60,11 @@ final class ZeroMqAdapter extends SystemAdapter {
     @Override
     public boolean hasServers() {
         return false;
+    }
+
+    @Override
+    public ClientCalls clientCalls() {
+        return new ClientCalls(Map.of(), Set.of(), Set.of("org.zeromq.ZMQ$Socket.recv"));
     }
 
     @Override

@@ -1,0 +1,77 @@
+package io.embeddedcluster.redis.internal.node;
+
+import io.embeddedcluster.internal.catalog.StoredValues;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.redis.internal.data.HashValue;
+import io.embeddedcluster.redis.internal.data.HyperLogLog;
+import io.embeddedcluster.redis.internal.data.Keyspace;
+import io.embeddedcluster.redis.internal.data.ListValue;
+import io.embeddedcluster.redis.internal.data.SetValue;
+import io.embeddedcluster.redis.internal.data.SortedSetValue;
+import io.embeddedcluster.redis.internal.data.StringValue;
+import io.embeddedcluster.redis.internal.data.Value;
+import io.embeddedcluster.redis.internal.data.stream.StreamId;
+import io.embeddedcluster.redis.internal.data.stream.StreamValue;
+import io.embeddedcluster.redis.internal.wire.Bytes;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Turns the keys of one database into texts. It leaves out the keys and fields that have a lifetime. Threading: the event loop of the node. */
+final class KeyValues {
+
+    private KeyValues() {}
+
+    static void collect(Keyspace keys, int database, StoredValues values) {
+        String suffix = database == 0 ? "" : " in database " + database;
+        keys.setObeying(true); // otherwise a look-up deletes expired keys
+        keys.keys().stream()
+                .takeWhile(any -> !values.hasTooManyPlaces())
+                .filter(key -> keys.expiry(key).isEmpty())
+                .forEach(key -> keys.find(key)
+                        .filter(KeyValues::lasts)
+                        .ifPresent(value -> values.add("key " + RecordText.of(key.toBuffer()) + suffix, texts(value))));
+        keys.setObeying(false);
+    }
+
+    /** A hash ends with its last field. */
+    private static boolean lasts(Value value) {
+        return !(value instanceof HashValue hash)
+                || lastingFields(hash).findAny().isPresent();
+    }
+
+    private static Stream<Bytes> lastingFields(HashValue hash) {
+        return hash.fields().stream().filter(field -> hash.expiry(field).isEmpty());
+    }
+
+    /** The package of the values knows nothing of explorations, so they have no method for this. */
+    private static Stream<String> texts(Value value) {
+        if (value instanceof StringValue string) {
+            return Stream.of(text(HyperLogLog.withoutEstimate(string.bytes())));
+        } else if (value instanceof ListValue list) {
+            return list.stream().map(KeyValues::text);
+        } else if (value instanceof SetValue set) {
+            return set.members().stream().map(KeyValues::text);
+        } else if (value instanceof SortedSetValue sorted) {
+            return sorted.members().stream().map(scored -> text(scored.member()));
+        } else if (value instanceof HashValue hash) {
+            return lastingFields(hash).map(field -> text(field) + "=" + text(hash.value(field)));
+        } else if (value instanceof StreamValue stream) {
+            return stream.range(StreamId.MIN, StreamId.MAX).stream().map(entry -> pairs(entry.fields()));
+        }
+        return Stream.of(value.typeName());
+    }
+
+    /** Sorts the fields, because clients take them from maps whose order differs between JVMs. */
+    private static String pairs(List<Bytes> fields) {
+        return IntStream.range(0, fields.size() / 2)
+                .mapToObj(index -> text(fields.get(2 * index)) + "=" + text(fields.get(2 * index + 1)))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String text(Bytes bytes) {
+        return RecordText.whole(bytes.toBuffer());
+    }
+}

@@ -1,0 +1,249 @@
+package io.embeddedcluster.redis.junit;
+
+import static io.embeddedcluster.redis.junit.Explorations.ONLY_WARN;
+import static io.embeddedcluster.redis.junit.Explorations.run;
+import static io.embeddedcluster.redis.junit.Explorations.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.timeout;
+import static org.mockito.Mockito.verify;
+
+import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Neither the way in which a test waits nor the length of its wait changes a result. */
+@Timeout(300)
+@Tag("slow")
+class WaitsUntilRestTest {
+
+    private static final String ONLY_LOST_REQUESTS =
+            "embeddedcluster.explore.except=answer,close,late,outage,restart,then,SISMEMBER,BLPOP";
+
+    enum Wait {
+        AWAITILITY,
+        MOCKITO,
+        LATCH,
+        FUTURE,
+        SLEEP,
+        POLL,
+        STEP_VERIFIER
+    }
+
+    enum Report {
+        ERROR_OF_CLIENT,
+        OWN_ERROR_AFTER_THREE_SECONDS,
+        OWN_ERROR_AFTER_TWO_SECONDS,
+        FALSE,
+        FALSE_AND_LATE_READ
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AWAITILITY, 2000",
+        "AWAITILITY, 60000",
+        "MOCKITO, 2000",
+        "LATCH, 2000",
+        "LATCH, 60000",
+        "FUTURE, 2000",
+        "SLEEP, 2000",
+        "POLL, 2000",
+        "STEP_VERIFIER, 2000"
+    })
+    void slowRetryPassesAndForgottenWriteIsFound(Wait wait, int millis) {
+        assertThat(summary(
+                        run(WaitingTestCase.class, ONLY_WARN, ONLY_LOST_REQUESTS, "wait=" + wait, "millis=" + millis)))
+                .contains(
+                        "SADD of key paid\n  passed: lose-request [1]",
+                        "SADD of key packed\n  still undone at the test's deadline: lose-request [1]",
+                        "key packed lacks \"coat\" (lost)");
+    }
+
+    abstract static class Configured extends Shop {
+        ExtensionContext context;
+
+        @RegisterExtension
+        final BeforeEachCallback reader = given -> context = given;
+
+        final String parameter(String name) {
+            return context.getConfigurationParameter(name).orElseThrow();
+        }
+    }
+
+    /** The worker repeats its first write after five seconds, and never repeats its second write. */
+    static class WaitingTestCase extends Configured {
+        private final CompletableFuture<String> future = new CompletableFuture<>();
+        private final CountDownLatch latch = new CountDownLatch(1);
+        private final Runnable mail = mock(Runnable.class);
+        private final StepVerifier verifier =
+                StepVerifier.create(Mono.fromFuture(future)).expectNext("coat").expectComplete();
+
+        @ExploreTest(except = "RPUSH")
+        void test() throws Exception {
+            Wait wait = Wait.valueOf(parameter("wait"));
+            long millis = Long.parseLong(parameter("millis"));
+            every(Duration.ofSeconds(5), client -> ship(client, mail));
+            switch (wait) {
+                case AWAITILITY ->
+                    Awaitility.await().atMost(Duration.ofMillis(millis)).until(future::isDone);
+                case MOCKITO -> verify(mail, timeout(millis)).run();
+                case LATCH ->
+                    assertThat(latch.await(millis, TimeUnit.MILLISECONDS)).isTrue();
+                case FUTURE -> future.get(millis, TimeUnit.MILLISECONDS);
+                case SLEEP -> Thread.sleep(millis);
+                case POLL -> {
+                    try (Jedis reader = connect()) {
+                        assertThat(reader.blpop(millis / 1_000.0, "parcels")).isNotNull();
+                    }
+                }
+                case STEP_VERIFIER -> verifier.verify(Duration.ofMillis(millis));
+            }
+            assertThat(future).isDone();
+        }
+
+        private void ship(Jedis client, Runnable mailer) {
+            if (shipped.isEmpty()) {
+                LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+                client.sadd("paid", "coat");
+                shipped.add("coat");
+                client.sadd("packed", "coat");
+                future.complete("coat");
+                latch.countDown();
+                mailer.run();
+                client.rpush("parcels", "coat");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void honestErrorIsShownAndNotJudged(Report report) {
+        assertThat(summary(run(HonestTestCase.class, ONLY_LOST_REQUESTS, "report=" + report)))
+                .contains("failed, and no rule shows a bug: lose-request [1]")
+                .containsPattern("Not judged: after lose-request .* At rest, key cart lacks \"coat\"");
+    }
+
+    record Cart(Supplier<Jedis> clients, Report report) {
+        boolean add() throws InterruptedException {
+            try (Jedis client = clients.get()) {
+                return client.sadd("cart", "coat") == 1;
+            } catch (JedisException failed) {
+                if (report == Report.FALSE || report == Report.FALSE_AND_LATE_READ) {
+                    return false;
+                }
+                Thread.sleep(report == Report.OWN_ERROR_AFTER_TWO_SECONDS ? 2_000 : 3_000);
+                throw report == Report.ERROR_OF_CLIENT ? failed : new IllegalStateException("no cart", failed);
+            }
+        }
+    }
+
+    static class HonestTestCase extends Configured {
+        @ExploreTest
+        void test() throws InterruptedException {
+            Report report = Report.valueOf(parameter("report"));
+            boolean isAdded = new Cart(this::connect, report).add();
+            Thread.sleep(report == Report.FALSE_AND_LATE_READ ? 300 : 0);
+            try (Jedis reader = connect()) {
+                assertThat(reader.sismember("cart", "coat") && isAdded).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void faultAfterTheFirstSuccessIsFoundAlthoughAPlainTestWinsItsRace() {
+        assertThat(Explorations.failures(run(LateWorkTestCase.class, ONLY_LOST_REQUESTS)))
+                .singleElement()
+                .asString()
+                .contains("just before SADD of key mailed", "world.await().isAtRest();");
+    }
+
+    @Test
+    void printedCodeRepeatsALateFind() {
+        assertThat(Explorations.failures(run(PlainTestCase.class)))
+                .singleElement()
+                .asString()
+                .contains("[\"mail\", \"mail\"]");
+    }
+
+    /** The worker sends a mail, and notes this a second later. */
+    abstract static class Mailing extends Shop {
+        final void startWorker() {
+            every(Duration.ofSeconds(1), client -> {
+                if (!client.sismember("mailed", "coat")) {
+                    shipped.add("mail");
+                    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                    client.sadd("mailed", "coat");
+                }
+            });
+        }
+
+        final void awaitOneMail() {
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(shipped).containsExactly("mail"));
+        }
+    }
+
+    static class LateWorkTestCase extends Mailing {
+        @ExploreTest
+        void test() {
+            startWorker();
+            awaitOneMail();
+        }
+    }
+
+    static class PlainTestCase extends Mailing {
+        @Test
+        void test(World world, RedisCluster redis) {
+            world.faults().at("SADD of key mailed").onCall(1).inject("lose-request");
+            startWorker();
+            redis.await().isAtRest();
+            awaitOneMail();
+        }
+    }
+
+    @Test
+    void testThatNeedsAStateInBetweenIsHeldLess() {
+        assertThat(summary(run(InBetweenTestCase.class, ONLY_LOST_REQUESTS)))
+                .contains(
+                        "the testkit holds it only in its last wait.", "SADD of key cart\n  passed: lose-request [1]");
+    }
+
+    static class InBetweenTestCase extends Shop {
+        private volatile String state = "new";
+
+        @ExploreTest
+        void test() {
+            every(Duration.ofSeconds(20), client -> {
+                if (!state.equals("done")) {
+                    state = "busy";
+                    LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
+                    client.sadd("cart", "coat");
+                    state = "done";
+                }
+            });
+            Awaitility.await().until(() -> state.equals("busy"));
+            Awaitility.await().until(() -> state.equals("done"));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.embeddedcluster.internal.explore.plan;
+
+import io.embeddedcluster.internal.explore.state.State;
+import io.embeddedcluster.internal.moment.MomentCounts;
+import io.embeddedcluster.internal.rest.Hold;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a run without faults.
+ *
+ * @param countsOfSetUp the moments before the test method; null if the run has not watched this time
+ * @param longestGap without progress
+ * @param time of the test method, on the clock of its JVM
+ * @param sources for each list of effects, a topic or queue whose messages have all had their effects there
+ * @param atEnd the work until the test method has ended
+ * @param population the members and sessions at this time
+ * @param atRest the work until the application has come to rest
+ * @param background the steps, topics and queues that an idle application still adds to, as a heartbeat does; null if the run had no time to learn them
+ * @param states at rest, and after some idle time
+ * @param hold that the test may bear
+ * @param withoutKills why no fault can kill the application; empty if a fault can
+ * @param untriedLinks the links without requests, or with requests that they cannot read, each with its reason
+ * @param adviceOnData what the user must do so that each run has the same data; empty for nothing
+ * @param againstSkippedTime why the application needs real time; empty if it does not
+ */
+public record Baseline(
+        MomentCounts counts,
+        @Nullable MomentCounts countsOfSetUp,
+        Duration longestGap,
+        Duration time,
+        Map<String, String> sources,
+        Work atEnd,
+        int population,
+        Work atRest,
+        @Nullable Set<String> background,
+        Traces traces,
+        List<State> states,
+        Hold hold,
+        String withoutKills,
+        List<String> untriedLinks,
+        String adviceOnData,
+        String againstSkippedTime,
+        long seed)
+        implements Serializable {}

@@ -1,0 +1,88 @@
+package io.embeddedcluster.internal.explore.plan;
+
+import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.Moments;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The faults of one run.
+ *
+ * @param position which occurrence of the moment gets the first fault: {@code middle}, {@code first}, {@code last} or {@link #OTHER}
+ * @param aims one or two faults
+ * @param isInSetUp whether the fault waits for its moment already before the test method
+ */
+public record Case(String position, List<ArmedFault.Aim> aims, boolean isInSetUp) implements Serializable {
+
+    /** The position of a call that only its number names. */
+    public static final String OTHER = "other";
+
+    /** Follows the name of a case in the name of each case that adds a later fault. */
+    public static final String THEN = ", then ";
+
+    private static final Set<String> LOST_ANSWERS = Set.of("lose-answer", "close-after");
+
+    /** Makes a case of the test method. */
+    public Case(String position, List<ArmedFault.Aim> aims) {
+        this(position, aims, false);
+    }
+
+    Case inSetUp() {
+        return new Case(position, aims, true);
+    }
+
+    /** {@return this case with a second fault} */
+    public Case then(ArmedFault.Aim second) {
+        return new Case(position, List.of(aims.get(0), second));
+    }
+
+    /** {@return the last fault} */
+    public ArmedFault.Aim lastAim() {
+        return aims.get(aims.size() - 1);
+    }
+
+    /** {@return the faults, which are not armed yet} */
+    public List<ArmedFault> prepareFaults(Moments moments) {
+        return aims.stream().map(aim -> new ArmedFault(moments, aim)).toList();
+    }
+
+    /** {@return the moment of the first fault} */
+    public String moment() {
+        return aims.get(0).moment();
+    }
+
+    /** {@return the names of the faults} */
+    public String faults() {
+        return faults(aims);
+    }
+
+    /** {@return the names of the faults} */
+    public static String faults(List<ArmedFault.Aim> aims) {
+        return aims.stream().map(ArmedFault.Aim::fault).collect(Collectors.joining(" then "));
+    }
+
+    /** {@return the case in which the client gets the same errors, but the server has not served the requests; empty unless all faults lose an answer} */
+    public Optional<Case> withLostRequests() {
+        return Optional.of(new Case(
+                        position,
+                        aims.stream()
+                                .map(aim -> new ArmedFault.Aim(aim.moment(), aim.call(), "lose-request"))
+                                .toList(),
+                        isInSetUp))
+                .filter(any -> aims.stream().allMatch(aim -> LOST_ANSWERS.contains(aim.fault())));
+    }
+
+    /** {@return a name that does not depend on how often the moment has come} */
+    public String name() {
+        ArmedFault.Aim first = aims.get(0);
+        String place =
+                (position.equals(OTHER) ? " at call " + first.call() + " of " : " at the " + position + " ") + moment();
+        return lastAim().moment().equals(moment()) && lastAim().call() <= first.call() + 1
+                ? faults() + place
+                : first.fault() + place + THEN + lastAim().fault() + " at a later "
+                        + lastAim().moment();
+    }
+}

@@ -1,0 +1,255 @@
+package io.embeddedcluster.internal.explore.plan;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.MomentCounts.Moment;
+import io.embeddedcluster.internal.moment.MomentCounts.Option;
+import io.embeddedcluster.internal.moment.MomentNames;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The cases that the runs without faults suggest, the most promising first.
+ *
+ * @param further the cases for the time that is left: the other calls of each moment, and the other faults of a start
+ */
+public record Plan(List<Case> cases, List<Case> further) {
+
+    /** Only faults up to this rank come in pairs. */
+    private static final int LAST_RANK_OF_PAIRS = 2;
+
+    /** How much a position adds to the rank of a fault. At a middle occurrence, the application has both finished work and open work. */
+    private static final Map<String, Integer> RANK_OF_POSITION = Map.of("middle", 0, "last", 2, "first", 3);
+
+    private static final int RANK_OF_READS = 3;
+    private static final int RANK_OF_USUAL_CALL = 9;
+    private static final int MOST_CALLS = 30;
+
+    private static final Comparator<Ranked> BY_RANK = Comparator.comparingInt(Ranked::rank);
+
+    private record Ranked(int rank, Case planned, boolean isFurther) {}
+
+    /**
+     * Refuses an instance that a kill or a pause would not cut off. Its clients would go on to take messages and to commit them, but its effects would stop.
+     *
+     * @throws PlanException if both runs without faults show such an instance
+     */
+    public static void requireOwnAddresses(Baselines baselines) {
+        List<String> findings = baselines.second().counts().wrongAddresses();
+        if (!findings.isEmpty() && !baselines.first().counts().wrongAddresses().isEmpty()) {
+            throw new PlanException(
+                    String.join(", and ", findings)
+                            + ", so a kill or a pause of the instance cannot stop this client (expected: clients that the instance creates"
+                            + " with the addresses in instance.properties(), not with cluster.clientProperties() or other addresses of the cluster)");
+        }
+    }
+
+    /**
+     * Plans the cases.
+     *
+     * @param skipsTime otherwise the plan has no long faults and no faults at a start, because the waits of the test would end during them
+     * @throws PlanException if there is no case, or if a name in {@code except} fits no fault and no moment of the test
+     */
+    public static Plan of(Baselines baselines, List<String> except, boolean skipsTime) {
+        List<Moment> moments = baselines.moments();
+        boolean startsEarly = skipsTime
+                && baselines.momentsOfSetUp().stream()
+                        .anyMatch(moment -> !moment.name().equals(FaultType.START));
+        if (!startsEarly
+                && moments.stream()
+                        .filter(moment -> moment.role().isWork())
+                        .flatMap(Plan::singles)
+                        .findAny()
+                        .isEmpty()) {
+            throw new PlanException(
+                    "the test has no moment for a fault (expected: an application that sends requests to a cluster or a link while the test method runs)");
+        }
+        Plan whole = of(moments, baselines.momentsOfSetUp());
+        List<Case> known = Stream.concat(whole.all(), spared(moments).stream()).toList();
+        for (String name : except) {
+            // Idle times, early starts and the end of the last step come only in some explorations of a test.
+            boolean isOptional = FaultType.IDLE.contains(name)
+                    || FaultType.START.contains(name)
+                    || moments.stream()
+                            .flatMap(Plan::allowed)
+                            .anyMatch(faultType -> faultType.name().contains(name));
+            if (name.isBlank() || (!isOptional && known.stream().noneMatch(planned -> isNamed(planned, name)))) {
+                throw new PlanException("except: \"" + name
+                        + "\" (expected: a part of the name of a fault that this test allows, or of one of the moments "
+                        + moments.stream().map(Moment::name).toList() + ")");
+            }
+        }
+        return of(planned(moments, skipsTime), planned(baselines.momentsOfSetUp(), skipsTime));
+    }
+
+    /** {@return the moments and faults that a plan with or without skipped time has} */
+    public static List<Moment> planned(List<Moment> moments, boolean skipsTime) {
+        return moments.stream()
+                .filter(moment -> skipsTime || moment.role() != RequestRole.STARTS)
+                .map(moment -> moment.only(faultType -> faultType.isPlanned(skipsTime)))
+                .toList();
+    }
+
+    private static Plan of(List<Moment> moments, List<Moment> ofSetUp) {
+        Stream<Ranked> inTest = moments.stream()
+                .filter(moment ->
+                        ofSetUp.stream().noneMatch(early -> early.name().equals(moment.name())))
+                .sorted(Comparator.comparing((Moment moment) -> !moment.name().startsWith(FaultType.EFFECT))
+                        .thenComparingInt(moment -> moment.role().isWork()
+                                ? -Collections.max(moment.counts().values())
+                                : 0))
+                .flatMap(Plan::singles);
+        Stream<Ranked> inSetUp = ofSetUp.stream()
+                .flatMap(Plan::singles)
+                .map(each -> new Ranked(each.rank(), each.planned().inSetUp(), each.isFurther()));
+        List<Ranked> singles = Stream.concat(inTest, inSetUp).sorted(BY_RANK).toList();
+        return new Plan(
+                Stream.concat(
+                                varied(singles.stream()
+                                        .filter(each -> !each.isFurther())
+                                        .toList()),
+                                moments.stream().flatMap(Plan::pairs))
+                        .toList(),
+                varied(singles.stream().filter(Ranked::isFurther).toList()).toList());
+    }
+
+    /** {@return the cases, and then the further cases} */
+    public Stream<Case> all() {
+        return Stream.concat(cases.stream(), further.stream());
+    }
+
+    /** {@return this plan with only some cases} */
+    public Plan only(Predicate<Case> some) {
+        return new Plan(
+                cases.stream().filter(some).toList(),
+                further.stream().filter(some).toList());
+    }
+
+    /** Each earlier case with the same fault adds to the rank of a case. So a test with many moments still meets all kinds of faults. */
+    private static Stream<Case> varied(List<Ranked> sorted) {
+        Map<String, Integer> useCounts = new HashMap<>();
+        List<Ranked> varied = new ArrayList<>();
+        for (Ranked each : sorted) {
+            varied.add(new Ranked(
+                    each.rank() + useCounts.merge(each.planned().faults(), 1, Integer::sum),
+                    each.planned(),
+                    each.isFurther()));
+        }
+        return varied.stream().sorted(BY_RANK).map(Ranked::planned);
+    }
+
+    /** {@return one case for each fault that the exploration leaves out, because it may hit the input of the test} */
+    public static List<Case> spared(List<Moment> moments) {
+        return moments.stream()
+                .flatMap(moment -> moment.faultTypes().stream()
+                        .filter(faultType -> isSpared(moment, faultType))
+                        .map(faultType ->
+                                new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, faultType.name())))))
+                .toList();
+    }
+
+    private static boolean isSpared(Moment moment, Option faultType) {
+        return moment.isInput() && faultType.traits().contains(FaultType.Trait.SPARES_INPUT);
+    }
+
+    private static Stream<Option> allowed(Moment moment) {
+        return moment.faultTypes().stream().filter(faultType -> !isSpared(moment, faultType));
+    }
+
+    /** {@return whether a fault or a moment of a case has this text in its name} */
+    public static boolean isNamed(Case planned, String name) {
+        return planned.faults().contains(name)
+                || planned.aims().stream().anyMatch(aim -> MomentNames.contains(aim.moment(), name));
+    }
+
+    private static Stream<Ranked> singles(Moment moment) {
+        return allowed(moment)
+                .flatMap(faultType -> calls(moment, faultType).entrySet().stream()
+                        .map(call -> single(moment, faultType, call.getKey(), call.getValue())));
+    }
+
+    private static Ranked single(Moment moment, Option faultType, int call, String position) {
+        int rank = faultType.rank()
+                + (moment.role() == RequestRole.READS || moment.role() == RequestRole.IDLES ? RANK_OF_READS : 0)
+                + (position.equals(Case.OTHER) && !moment.unusualCalls().contains(call) ? RANK_OF_USUAL_CALL : 0)
+                + rankOf(faultType, call, position);
+        return new Ranked(
+                rank,
+                new Case(position, List.of(new ArmedFault.Aim(moment.name(), call, faultType.name()))),
+                isFurther(moment, faultType, position));
+    }
+
+    /** A long fault costs as much as ten other faults, and a start has many requests that differ little. */
+    private static boolean isFurther(Moment moment, Option faultType, String position) {
+        if (moment.role() == RequestRole.STARTS) {
+            return !faultType.name().equals("outage") && !moment.name().startsWith(FaultType.START);
+        }
+        if (faultType.lastsLong()) {
+            return !position.equals("middle") || moment.role() == RequestRole.READS;
+        }
+        return position.equals(Case.OTHER);
+    }
+
+    private static int rankOf(Option faultType, int call, String position) {
+        boolean isSwapped = faultType.traits().contains(FaultType.Trait.SUITS_FIRST_CALL);
+        String ranked = isSwapped && call == 1 ? "middle" : isSwapped && position.equals("middle") ? "first" : position;
+        return RANK_OF_POSITION.getOrDefault(ranked, 0);
+    }
+
+    /** {@return the position of each occurrence to try} */
+    private static Map<Integer, String> calls(Moment moment, Option faultType) {
+        List<Integer> all = targets(moment, faultType);
+        Map<Integer, String> calls = new LinkedHashMap<>();
+        if (!all.isEmpty() && moment.role() == RequestRole.STARTS) {
+            calls.put(1, "first");
+        } else if (!all.isEmpty()) {
+            calls.put(middle(all), "middle");
+            calls.putIfAbsent(all.get(all.size() - 1), "last");
+            calls.putIfAbsent(all.get(0), "first");
+            all.stream()
+                    .sorted(Comparator.comparing(call -> !moment.unusualCalls().contains(call)))
+                    .limit(faultType.lastsLong() ? 0 : MOST_CALLS)
+                    .forEach(call -> calls.putIfAbsent(call, Case.OTHER));
+        }
+        return calls;
+    }
+
+    /** {@return the numbers of the calls that a fault may hit} The test and the application can share a moment. */
+    private static List<Integer> targets(Moment moment, Option faultType) {
+        return faultType.traits().contains(FaultType.Trait.SPARES_INPUT)
+                ? moment.callsOfApplication(faultType.side())
+                : moment.calls(faultType.side());
+    }
+
+    private static int middle(List<Integer> calls) {
+        return calls.get((calls.size() - 1) / 2);
+    }
+
+    /** The second fault hits the next occurrence of the moment, which is the retry or the recovery. */
+    private static Stream<Case> pairs(Moment moment) {
+        List<Option> best = allowed(moment)
+                .filter(faultType -> faultType.rank() <= LAST_RANK_OF_PAIRS
+                        && moment.role() != RequestRole.READS
+                        && moment.role().isWork()
+                        && !targets(moment, faultType).isEmpty())
+                .toList();
+        return best.stream().flatMap(first -> {
+            int call = middle(targets(moment, first));
+            return best.stream()
+                    .filter(second -> second.side() == first.side())
+                    .map(second -> new Case(
+                            "middle",
+                            List.of(
+                                    new ArmedFault.Aim(moment.name(), call, first.name()),
+                                    new ArmedFault.Aim(moment.name(), call + 1, second.name()))));
+        });
+    }
+}

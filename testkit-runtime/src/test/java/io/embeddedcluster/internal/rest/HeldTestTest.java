@@ -1,0 +1,159 @@
+package io.embeddedcluster.internal.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.rest.HeldTest.End;
+import io.embeddedcluster.internal.rest.TestWait.Kind;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HeldTestTest {
+
+    private static final Duration REST = Duration.ofSeconds(6);
+    private static final int EARLIER = 3;
+    private static final int LAST = 7;
+    private static final Hold HOLD =
+            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, true, Set.of(), Duration.ofSeconds(1));
+
+    private final GivenActivity activity = new GivenActivity();
+    private HeldTest test = new HeldTest(activity, HOLD, REST, Rest.FINAL, false);
+
+    /** {@return the time that the wait counts} */
+    private Duration timeOut(int line, Kind kind, long millis) {
+        long beginNanos = activity.nanos;
+        activity.sleep(Duration.ofMillis(millis));
+        Duration uncounted = test.after(new TestWait("line " + line, line, kind, false, beginNanos, true));
+        return Duration.ofNanos(activity.nanos - beginNanos).minus(uncounted);
+    }
+
+    private void runOut(int line, long millis) {
+        assertThat(IntStream.range(0, 100)
+                        .anyMatch(any -> !timeOut(line, Kind.SIGNAL, millis).isZero()))
+                .isTrue();
+    }
+
+    @Test
+    void beforeAFaultOnlyTheFinalWaitLastsLonger() {
+        assertThat(timeOut(EARLIER, Kind.SLEEP, 200)).hasMillis(200);
+        assertThat(timeOut(LAST, Kind.SLEEP, 200)).isZero();
+        assertThat(test.uncounted()).hasMillis(1_500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {200, 60_000})
+    void waitRunsOutOnlyAfterTheFinalRest(long millis) {
+        activity.faultCount = 1;
+
+        runOut(LAST, millis);
+
+        assertThat(activity.quiet()).isGreaterThanOrEqualTo(Rest.FINAL);
+        assertThat(test.endBefore(LAST + 1)).isEqualTo(End.RAN_OUT);
+        assertThat(test.endBefore(LAST - 1)).isEqualTo(End.OTHER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, SLEEP, SLEPT_UNTIL_REST", "3, SLEEP, OTHER", "7, SIGNAL, OTHER", "7, POLL, POLLED_AT_REST"})
+    void threadStandsStillUntilRest(int line, Kind kind, End end) {
+        activity.faultCount = 1;
+
+        assertThat(timeOut(line, kind, 200)).isZero();
+        assertThat(test.longestHold()).isEqualTo(REST);
+        assertThat(test.endBefore(line)).isEqualTo(end);
+    }
+
+    @Test
+    void testWithWorkToDoGoesOnDuringAFaultThatNeedsThisWork() {
+        activity.faultCount = 1;
+        activity.needsOtherWork = true;
+
+        assertThat(timeOut(EARLIER, Kind.SLEEP, 200)).isZero();
+        assertThat(test.longestHold()).isZero();
+    }
+
+    @Test
+    void lesserHoldLeavesEarlierWaitsAlone() {
+        test = new HeldTest(activity, HOLD.less(), REST, Rest.FINAL, false);
+        activity.faultCount = 1;
+
+        assertThat(timeOut(EARLIER, Kind.SIGNAL, 200)).hasMillis(200);
+        assertThat(test.endBefore(EARLIER)).isEqualTo(End.UNHELD);
+        assertThat(timeOut(LAST, Kind.SIGNAL, 200)).isZero();
+    }
+
+    @Test
+    void rehearsalLearnsThePausesAndWhetherTheTestWritesAfterItsLastWait() {
+        test = new HeldTest(activity, HOLD, REST, Rest.FINAL, true);
+
+        runOut(EARLIER, 200);
+        assertThat(timeOut(LAST, Kind.SLEEP, 200)).isZero();
+        activity.workNanos = activity.nanos;
+
+        assertThat(test.learned().pauses()).containsExactly("line 3");
+        assertThat(test.learned().endsWork()).isTrue();
+        activity.writeCount++;
+        assertThat(test.learned().endsWork()).isFalse();
+    }
+
+    private static final class GivenActivity implements Activity {
+        long nanos;
+        long workNanos;
+        long writeCount;
+        int faultCount;
+        boolean needsOtherWork;
+
+        @Override
+        public long nanos() {
+            return nanos;
+        }
+
+        @Override
+        public int faultCount() {
+            return faultCount;
+        }
+
+        @Override
+        public boolean needsOtherWork() {
+            return needsOtherWork;
+        }
+
+        @Override
+        public long progressCount() {
+            return writeCount;
+        }
+
+        @Override
+        public long writeCount() {
+            return writeCount;
+        }
+
+        @Override
+        public boolean hasWorkedSince(long time) {
+            return workNanos > time;
+        }
+
+        @Override
+        public Duration quiet() {
+            return Duration.ofNanos(nanos - workNanos);
+        }
+
+        @Override
+        public boolean hasRested(Duration time) {
+            return quiet().compareTo(time) >= 0;
+        }
+
+        @Override
+        public void await(Duration time) {
+            sleep(time);
+        }
+
+        @Override
+        public void sleep(Duration time) {
+            nanos += time.toNanos();
+        }
+    }
+}
