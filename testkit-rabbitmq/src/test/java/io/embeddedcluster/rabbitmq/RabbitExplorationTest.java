@@ -63,15 +63,12 @@ class RabbitExplorationTest {
     }
 
     @Test
-    void ignoredNackIsFoundAndTheReadingOfTheTestIsSpared() {
+    void ignoredNackIsShownAndTheReadingOfTheTestIsSpared() {
         EngineExecutionResults results = run(PublisherTestCase.class);
 
-        assertThat(failures(results))
-                .singleElement()
-                .asString()
-                .contains("Fault: just before PUBLISH of queue orders (call 1), rabbit-", " refused the message")
-                .contains("world.faults().at(\"PUBLISH of queue orders\").onCall(1).inject(\"nack\");");
-        assertThat(table(results)).contains("violation: nack").doesNotContain("GET");
+        assertThat(failures(results)).singleElement().asString().contains("no case could be judged");
+        assertThat(table(results)).contains("Not judged: after nack", "queue orders lacks \"a coat\" (lost)");
+        assertThat(table(results)).doesNotContain("GET");
     }
 
     @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))

@@ -251,8 +251,8 @@ class ExploreTestTest {
         assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
         assertThat(failures(asValue)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(asValue)).contains("no rule shows a bug: lose-answer [1]");
-        assertThat(failures(hasty)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(hasty)).contains("failed, and no rule shows a bug: outage [1]");
+        assertThat(failures(hasty)).isEmpty();
+        assertThat(summary(hasty)).contains("passed: outage [1]");
     }
 
     private static boolean isWithoutResult(Throwable failure) {

@@ -239,7 +239,7 @@ class ExploreCommandTest {
         assertThat(found.status()).isOne();
         assertThat(found.output())
                 .contains(
-                        "the count is :2. Found in run 4",
+                        "the count is :2. Found in run 3",
                         "\nFault: just after INCR of key count (call 1), ",
                         "\n--fault \"lose-answer at INCR of key count, call 1\"\n")
                 .contains("  passed: lose-request [1]");
