@@ -8,7 +8,7 @@ import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.dropin.internal.junit.DropInListener;
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.sql.internal.server.PostgresServer;

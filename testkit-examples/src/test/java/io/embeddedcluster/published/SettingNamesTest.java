@@ -7,7 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.config.SettingNames;
-import io.embeddedcluster.internal.explore.SetUp;
+import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.junit.SystemExtension;
 import io.embeddedcluster.jms.JmsCluster;
 import io.embeddedcluster.jms.junit.EmbeddedJms;

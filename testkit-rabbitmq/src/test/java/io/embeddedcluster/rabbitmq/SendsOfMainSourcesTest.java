@@ -2,6 +2,7 @@ package io.embeddedcluster.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.support.Summaries;
 import java.io.File;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,19 +65,23 @@ class SendsOfMainSourcesTest {
                     }
                     var paid = new java.util.concurrent.CompletableFuture<Delivery>();
                     Shop.serve(channel);
-                    channel.basicConsume("requests", true, (tag, request) -> Shop.publish(channel, "answers"), tag -> {});
+                    channel.basicConsume("requests", true, (tag, request) -> channel.basicPublish("shop", "answers", null, null), tag -> {});
                     channel.basicConsume("answers", true, (tag, answer) -> paid.complete(answer), tag -> {});
                     channel.basicPublish("shop", "orders", null, null);
                     paid.get(15, java.util.concurrent.TimeUnit.SECONDS);
                 }
             }
-            class CallsClient { void test(Channel channel) throws Exception { channel.basicPublish("", "", null, null); } }
-            class CallsSubtype { void test(ShopChannel channel) throws Exception { channel.basicPublish("", "", null, null); } }
-            class Inherits extends CallsClient {}
-            class HasHelper { CallsClient helper; }
-            class CallsSupport { void test() throws Exception { Orders.place(null); } }
-            class CallsOtherLibrary { void test(io.netty.channel.Channel channel) { channel.flush(); } }
-            class StartsProcess { ProcessBuilder sender = new ProcessBuilder(); }
+            @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
+            class Listens {
+                java.util.concurrent.CompletableFuture<Delivery> seen = new java.util.concurrent.CompletableFuture<>();
+                @org.junit.jupiter.api.BeforeEach
+                void listen(Channel reader) throws Exception { reader.basicConsume("orders", true, (tag, order) -> seen.complete(order), tag -> {}); }
+                @io.embeddedcluster.world.junit.ExploreTest(seconds = 1)
+                void test(Channel channel) throws Exception {
+                    Shop.publish(channel);
+                    seen.get(15, java.util.concurrent.TimeUnit.SECONDS);
+                }
+            }
             """;
 
     @TempDir
@@ -122,23 +128,24 @@ class SendsOfMainSourcesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "CallsService, false",
-        "CallsClient, true",
-        "CallsSubtype, true",
-        "Inherits, true",
-        "HasHelper, true",
-        "CallsSupport, true",
-        "CallsOtherLibrary, true",
-        "StartsProcess, true"
+        "shop.Shop shop.CallsService, APPLICATION",
+        "shop.CallsService shop.Shop, TEST",
+        "shop.Orders shop.CallsService, TEST",
+        "shop.PlaysTheBank, TEST",
+        "java.lang.Thread, UNKNOWN"
     })
-    void testMaySendUnlessAllItsCallsAreKnown(String test, boolean maySend) throws Exception {
-        assertThat(TestCode.of(project.loadClass("shop." + test)).maySend(List.of("com.rabbitmq.client.")))
-                .isEqualTo(maySend);
+    void innermostClassOfTheProjectDecides(String classes, Caller caller) throws Exception {
+        List<StackTraceElement> stack = Stream.of(("com.rabbitmq.client.Channel " + classes).split(" ", -1))
+                .map(name -> new StackTraceElement(name, "call", null, 1))
+                .toList();
+
+        assertThat(TestCode.of(project.loadClass("shop.CallsService")).callerOf(stack, false))
+                .isEqualTo(caller);
     }
 
     @Test
     void sendOfAServiceInTheThreadOfTheTestGetsItsFaults() throws Exception {
-        String summary = Summaries.of(project.loadClass("shop.CallsService"), Map.of("workers", "0"));
+        String summary = Summaries.of(project.loadClass("shop.CallsService"), Map.of("time", "real"));
 
         assertThat(summary).contains("nack [1]").doesNotContain("left out", "the test's own call");
     }
@@ -149,5 +156,12 @@ class SendsOfMainSourcesTest {
         assertThat(Summaries.of(project.loadClass("shop.PlaysTheBank"), Map.of("fail", "none")))
                 .contains(" 0 violations, 1 deadline, 0 unknown", "nack [2]\n")
                 .doesNotContain("nack [1", "nack [3");
+    }
+
+    @Test
+    void listenerThatTheSetupOfTheTestStartsMeetsNoFault() throws Exception {
+        assertThat(Summaries.of(project.loadClass("shop.Listens"), Map.of("fail", "none")))
+                .contains("\nPUBLISH of queue orders")
+                .doesNotContain("\nMESSAGE", "left out");
     }
 }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.journal.Log;

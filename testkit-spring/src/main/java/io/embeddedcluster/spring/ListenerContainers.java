@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -49,6 +51,17 @@ record ListenerContainers(ApplicationContext context, TestSources ofTests) {
         return all().stream()
                 .filter(container -> listenerTypes(container).noneMatch(ofTests::have))
                 .toList();
+    }
+
+    /** {@return the topics or queues of a container, as far as it has their names} */
+    static Stream<String> sourcesOf(Lifecycle container) {
+        BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(container);
+        return Stream.of("containerProperties.topics", "queueNames", "destinationName")
+                .filter(properties::isReadableProperty)
+                .map(properties::getPropertyValue)
+                .flatMap(names -> names instanceof String[] several
+                        ? Stream.of(several)
+                        : Stream.ofNullable(names).map(Object::toString));
     }
 
     private Stream<Class<?>> listenerTypes(Lifecycle container) {

@@ -1,12 +1,11 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.application.HostedApplication;
-import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.context.ApplicationContext;
@@ -59,17 +58,28 @@ final class SpringApplication extends HostedApplication {
         return () -> running.forEach(Lifecycle::start);
     }
 
-    /** The class path may lack the module of a system. */
     @Override
-    public void noteSenders(RunningCluster cluster, Predicate<String> isClassOfTest) {
-        TemplateSenders templates = new TemplateSenders(
-                test.getApplicationContext(), ClusterParts.of(cluster).senders(), isClassOfTest, ofTests());
-        switch (cluster.getClass().getSimpleName()) {
-            case "Cluster" -> templates.watchKafka();
-            case "RabbitCluster" -> templates.watchRabbit();
-            case "JmsCluster" -> templates.watchJms();
-            default -> {}
-        }
+    public Set<String> classNames() {
+        ApplicationContext context = test.getApplicationContext();
+        TestSources ofTests = ofTests();
+        return Stream.of(context.getBeanDefinitionNames())
+                .flatMap(name ->
+                        Stream.<Class<?>>iterate(context.getType(name, false), Objects::nonNull, Class::getSuperclass))
+                .filter(type -> !ofTests.have(type))
+                .map(Class::getName)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Set<String> sourcesOfTest() {
+        ListenerContainers containers = containers();
+        List<String> ofApplication = containers.ofApplication().stream()
+                .flatMap(ListenerContainers::sourcesOf)
+                .toList();
+        return containers.all().stream()
+                .flatMap(ListenerContainers::sourcesOf)
+                .filter(source -> !ofApplication.contains(source))
+                .collect(Collectors.toSet());
     }
 
     @Override

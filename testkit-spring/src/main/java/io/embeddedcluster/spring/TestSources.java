@@ -1,6 +1,5 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.source.TestCode;
 import java.lang.annotation.Annotation;
 import java.util.Objects;
 import org.springframework.context.ApplicationContext;
@@ -26,11 +25,6 @@ final class TestSources {
     /** {@return whether a class comes from the sources of the tests, although the application has other sources} */
     boolean have(Class<?> type) {
         return isApplicationElsewhere && isBesideTest(type);
-    }
-
-    /** {@return whether a class comes from the main sources of the project} */
-    boolean isOfMainSources(Class<?> type) {
-        return TestCode.of(testClass).isOfMainSources(type.getName());
     }
 
     private boolean isBesideTest(Class<?> type) {

@@ -3,7 +3,7 @@ package io.embeddedcluster.spring;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
-import io.embeddedcluster.internal.explore.SetUp;
+import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;

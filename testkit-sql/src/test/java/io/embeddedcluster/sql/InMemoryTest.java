@@ -3,7 +3,7 @@ package io.embeddedcluster.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.internal.engine.Database;
 import io.embeddedcluster.sql.internal.setup.Databases;

@@ -2,7 +2,7 @@ package io.embeddedcluster.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.server.PostgresServer;

@@ -20,10 +20,15 @@ public final class Agent {
     private static final Timekeeper TIMEKEEPER = new Timekeeper();
 
     private static volatile @Nullable Instrumentation instrumentation;
+    private static volatile boolean ownsClock;
 
     private Agent() {}
 
-    /** The JVM calls this method before {@code main}. The clock does not jump until {@link #skip} allows it. */
+    /**
+     * The JVM calls this method before {@code main}. The clock does not jump until {@link #skip} allows it.
+     *
+     * @param options {@code calls} leaves the clock as it is, and serves only {@link #watchCalls}
+     */
     public static void premain(String options, Instrumentation jvm) throws UnmodifiableClassException {
         Set<Module> agent = Set.of(Agent.class.getModule());
         jvm.redefineModule(
@@ -33,20 +38,28 @@ public final class Agent {
                 Map.of("java.lang", agent, "java.io", agent, "sun.nio.ch", agent),
                 Set.of(),
                 Map.of());
-        JdkInternals.link();
-        StoppedWaits.clear();
-        Set<String> unusedIsLoadedNow = ChangeableFiles.take();
-        Waiter.register(Thread.currentThread());
-        TIMEKEEPER.start();
-        new Rewriter(TIMEKEEPER).install(jvm);
+        ownsClock = !"calls".equals(options);
+        if (ownsClock) {
+            JdkInternals.link();
+            StoppedWaits.clear();
+            Set<String> unusedIsLoadedNow = ChangeableFiles.take();
+            Waiter.register(Thread.currentThread());
+            TIMEKEEPER.start();
+        }
+        new Rewriter(TIMEKEEPER, ownsClock).install(jvm);
         instrumentation = jvm;
+    }
+
+    /** {@return whether the clock can jump} */
+    public static boolean ownsClock() {
+        return ownsClock;
     }
 
     /**
      * Shows each call of some instance methods to a listener.
      *
      * @param methods each with the full name of its class; a name stands for all overloads
-     * @param listener gets the method and the objects among its first two arguments; must not throw
+     * @param listener gets the method, its object, and the objects among its first four arguments; must not throw
      * @return a function that ends the watch
      */
     public static Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener)

@@ -41,8 +41,10 @@ final class Rewriter implements ClassFileTransformer {
             "sun.util.calendar.");
 
     private final Timekeeper timekeeper;
+    private final boolean changesClock;
 
-    Rewriter(Timekeeper timekeeper) {
+    Rewriter(Timekeeper timekeeper, boolean changesClock) {
+        this.changesClock = changesClock;
         this.timekeeper = timekeeper;
     }
 
@@ -52,7 +54,8 @@ final class Rewriter implements ClassFileTransformer {
         jvm.addTransformer(this, true);
         List<Class<?>> early = new ArrayList<>();
         for (Class<?> loaded : jvm.getAllLoadedClasses()) {
-            if (isEarly(loaded.getName())
+            if (changesClock
+                    && isEarly(loaded.getName())
                     && jvm.isModifiableClass(loaded)
                     && isConcerned(new ClassReader(bytesOf(loaded)))) {
                 early.add(loaded);
@@ -98,7 +101,10 @@ final class Rewriter implements ClassFileTransformer {
     }
 
     /** Looks only at the names of the members that the class uses, because few classes are concerned. */
-    private static boolean isConcerned(ClassReader type) {
+    private boolean isConcerned(ClassReader type) {
+        if (!changesClock) {
+            return WatchedCalls.concerns(type.getClassName());
+        }
         if (JdkPatches.concerns(type.getClassName())
                 || WatchedCalls.concerns(type.getClassName())
                 || isDriver(type)
@@ -130,24 +136,24 @@ final class Rewriter implements ClassFileTransformer {
         return isSame;
     }
 
-    private static byte[] rewrite(@Nullable ClassLoader loader, ClassReader original) {
+    private byte[] rewrite(@Nullable ClassLoader loader, ClassReader original) {
         ClassWriter rewritten = new ClassWriter(original, 0);
         original.accept(
                 new ClassVisitor(Opcodes.ASM9, rewritten) {
                     @Override
                     public MethodVisitor visitMethod(
                             int access, String name, String descriptor, String signature, String[] exceptions) {
-                        MethodVisitor code = new Redirections(
-                                super.visitMethod(access, name, descriptor, signature, exceptions), loader, original);
-                        return JdkPatches.concerns(original.getClassName())
-                                ? new JdkPatches(code, original.getClassName(), name + descriptor)
-                                : WatchedCalls.hook(
-                                        isDriver(original)
-                                                ? ChangeableFiles.hookOfDriver(code, access, name + descriptor)
-                                                : code,
-                                        access,
-                                        original.getClassName().replace('/', '.') + "." + name,
-                                        descriptor);
+                        MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
+                        if (changesClock) {
+                            code = new Redirections(code, loader, original);
+                            if (JdkPatches.concerns(original.getClassName())) {
+                                code = new JdkPatches(code, original.getClassName(), name + descriptor);
+                            } else if (isDriver(original)) {
+                                code = ChangeableFiles.hookOfDriver(code, access, name + descriptor);
+                            }
+                        }
+                        return WatchedCalls.hook(
+                                code, access, original.getClassName().replace('/', '.') + "." + name, descriptor);
                     }
                 },
                 0);

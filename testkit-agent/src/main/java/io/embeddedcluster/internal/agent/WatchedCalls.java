@@ -1,12 +1,13 @@
 package io.embeddedcluster.internal.agent;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -15,7 +16,8 @@ import org.objectweb.asm.Type;
 /** Shows the calls of some methods to a listener, on the calling thread. A method keeps its hook until the JVM ends. Threading: any thread. */
 public final class WatchedCalls {
 
-    private static final int SHOWN_ARGUMENTS = 2;
+    private static final int SHOWN_ARGUMENTS = 4;
+    private static final int STACK_OF_HOOK = 5;
 
     private static volatile Set<String> methods = Set.of();
     private static final Map<BiConsumer<String, List<Object>>, Set<String>> LISTENERS = new ConcurrentHashMap<>();
@@ -65,41 +67,48 @@ public final class WatchedCalls {
             public void visitCode() {
                 super.visitCode();
                 super.visitLdcInsn(method);
+                super.visitLdcInsn(SHOWN_ARGUMENTS + 1);
+                super.visitTypeInsn(Opcodes.ANEWARRAY, Type.getInternalName(Object.class));
+                store(0, 0);
                 Type[] parameters = Type.getArgumentTypes(descriptor);
                 int slot = 1;
-                for (int index = 0; index < SHOWN_ARGUMENTS; index++) {
-                    Type parameter = index < parameters.length ? parameters[index] : Type.VOID_TYPE;
-                    if (parameter.getSort() == Type.OBJECT) {
-                        super.visitVarInsn(Opcodes.ALOAD, slot);
-                    } else {
-                        super.visitInsn(Opcodes.ACONST_NULL);
+                for (int index = 0; index < Math.min(SHOWN_ARGUMENTS, parameters.length); index++) {
+                    if (parameters[index].getSort() == Type.OBJECT) {
+                        store(index + 1, slot);
                     }
-                    slot += parameter.getSize();
+                    slot += parameters[index].getSize();
                 }
                 super.visitMethodInsn(
                         Opcodes.INVOKESTATIC,
                         Type.getInternalName(WatchedCalls.class),
                         "enters",
-                        "(Ljava/lang/String;Ljava/lang/Object;Ljava/lang/Object;)V",
+                        "(Ljava/lang/String;[Ljava/lang/Object;)V",
                         false);
+            }
+
+            private void store(int index, int slot) {
+                super.visitInsn(Opcodes.DUP);
+                super.visitLdcInsn(index);
+                super.visitVarInsn(Opcodes.ALOAD, slot);
+                super.visitInsn(Opcodes.AASTORE);
+            }
+
+            @Override
+            public void visitMaxs(int maxStack, int maxLocals) {
+                super.visitMaxs(Math.max(maxStack, STACK_OF_HOOK), maxLocals);
             }
         };
     }
 
-    /** A watched method calls this hook first. */
-    public static void enters(String method, @Nullable Object first, @Nullable Object second) {
+    /** A watched method calls this hook first, with its object and its arguments. */
+    public static void enters(String method, @Nullable Object[] objects) {
         for (Map.Entry<BiConsumer<String, List<Object>>, Set<String>> listener : LISTENERS.entrySet()) {
-            if (!listener.getValue().contains(method)) {
-                continue;
+            if (listener.getValue().contains(method)) {
+                listener.getKey()
+                        .accept(
+                                method,
+                                Stream.of(objects).filter(Objects::nonNull).toList());
             }
-            List<Object> arguments = new ArrayList<>();
-            if (first != null) {
-                arguments.add(first);
-            }
-            if (second != null) {
-                arguments.add(second);
-            }
-            listener.getKey().accept(method, arguments);
         }
     }
 }

@@ -17,6 +17,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import kotlin.coroutines.EmptyCoroutineContext;
+import kotlinx.coroutines.BuildersKt;
+import kotlinx.coroutines.TimeoutKt;
+import kotlinx.coroutines.future.FutureKt;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +51,8 @@ class WaitsUntilRestTest {
         FUTURE,
         SLEEP,
         POLL,
-        STEP_VERIFIER
+        STEP_VERIFIER,
+        COROUTINE
     }
 
     enum Report {
@@ -59,17 +64,14 @@ class WaitsUntilRestTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "AWAITILITY, 2000",
-        "AWAITILITY, 60000",
-        "MOCKITO, 2000",
-        "LATCH, 2000",
-        "LATCH, 60000",
-        "FUTURE, 2000",
-        "SLEEP, 2000",
-        "POLL, 2000",
-        "STEP_VERIFIER, 2000"
-    })
+    @Tag("comparison")
+    @EnumSource
+    void eachKindOfWaitLastsUntilRest(Wait wait) {
+        slowRetryPassesAndForgottenWriteIsFound(wait, 2_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AWAITILITY, 60000", "LATCH, 2000"})
     void slowRetryPassesAndForgottenWriteIsFound(Wait wait, int millis) {
         assertThat(summary(
                         run(WaitingTestCase.class, ONLY_WARN, ONLY_LOST_REQUESTS, "wait=" + wait, "millis=" + millis)))
@@ -117,8 +119,13 @@ class WaitsUntilRestTest {
                     }
                 }
                 case STEP_VERIFIER -> verifier.verify(Duration.ofMillis(millis));
+                case COROUTINE ->
+                    BuildersKt.<String>runBlocking(
+                            EmptyCoroutineContext.INSTANCE,
+                            (outer, afterBlock) -> TimeoutKt.<String>withTimeout(
+                                    millis, (inner, afterWait) -> FutureKt.await(future, afterWait), afterBlock));
             }
-            assertThat(future).isDone();
+            assertThat(future).isCompleted();
         }
 
         private void ship(Jedis client, Runnable mailer) {

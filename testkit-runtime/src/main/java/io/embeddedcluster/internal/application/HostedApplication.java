@@ -1,9 +1,8 @@
 package io.embeddedcluster.internal.application;
 
-import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 
 /**
  * The application that a framework runs for a test in the test's JVM, such as a Spring context. It has no ports of its own, and the test holds
@@ -44,12 +43,11 @@ public abstract class HostedApplication {
      */
     public abstract Runnable kill(boolean dropsUnsentRecords);
 
-    /**
-     * Notes from now on for each message to a cluster whether the test or the application sends it.
-     *
-     * @param isClassOfTest gets the name of a class
-     */
-    public abstract void noteSenders(RunningCluster cluster, Predicate<String> isClassOfTest);
+    /** {@return the names of the classes of the application's own objects} They can come from the test sources. */
+    public abstract Set<String> classNames();
+
+    /** {@return the topics and queues that only listeners of the test read} */
+    public abstract Set<String> sourcesOfTest();
 
     /** {@return the URLs of the databases that the application knows} */
     public abstract List<String> databaseUrls();

@@ -182,7 +182,7 @@ final class Incarnation {
 
     /** A second call of {@code close()} can surprise an application, so idle threads justify it only in a worker, where they would pile up. */
     private boolean hasHarmfulThread() {
-        return SkippedTime.hasAgent() ? threads.hasThreadBeside(CLOSE) : threads.hasIoThread();
+        return SkippedTime.isOn() ? threads.hasThreadBeside(CLOSE) : threads.hasIoThread();
     }
 
     /** A thread can close its own clients after {@code close()} has returned, as in Kafka Streams. Each of these clients waits for its servers. */

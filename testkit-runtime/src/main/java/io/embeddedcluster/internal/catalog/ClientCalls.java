@@ -1,18 +1,50 @@
 package io.embeddedcluster.internal.catalog;
 
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 
 /**
- * The methods of a system's Java clients that show which thread sends or receives a message. Each method has the full name of its class.
+ * The methods of a system's Java clients that show whose call a request is. Each method has the full name of its class.
+ * A client that writes to a blocking socket of its own needs no such method.
  *
- * @param sends for each method, the getter that reads the destination from one of the first two arguments; {@link #AS_GIVEN} if these arguments are
- *     the names
  * @param receipts the methods that a thread calls when it gets messages
  * @param polls the methods in which a test waits for a message
  */
-public record ClientCalls(Map<String, String> sends, Set<String> receipts, Set<String> polls) {
+public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> polls) {
 
-    /** The getter of an argument that is a name itself. */
-    public static final String AS_GIVEN = "toString";
+    /** How the calls of a method relate to requests. */
+    public enum Kind {
+        /** Each call leads to one request. Further requests with the same names have the caller of the last call. */
+        SINGLE,
+        /** Each request with these names can carry the call, until a call of the kind {@link #RESULT}. */
+        BATCHED,
+        /** The client has the result of a batched call. */
+        RESULT,
+        /** The caller waits for the request before it can send its first message. */
+        PREPARING
+    }
+
+    /**
+     * One method, with all its overloads.
+     *
+     * @param api of the request; empty if a getter reads it
+     * @param getters read the names of the request from the object or its arguments; without getters, the first {@code textCount} texts are the names
+     */
+    public record Call(String method, String api, Kind kind, List<String> getters, int textCount) {
+
+        /** {@return a method whose first arguments are the names} */
+        public static Call withTexts(String method, String api, int textCount) {
+            return new Call(method, api, Kind.SINGLE, List.of(), textCount);
+        }
+
+        /** {@return a method whose names need getters} */
+        public static Call of(String method, String api, String... getters) {
+            return new Call(method, api, Kind.SINGLE, List.of(getters), 0);
+        }
+
+        /** {@return this method with another kind} */
+        public Call as(Kind other) {
+            return new Call(method, api, other, getters, textCount);
+        }
+    }
 }

@@ -87,40 +87,14 @@ public class SystemAdapter {
         return false;
     }
 
-    /** {@return the beginnings of the names of the client classes with which a test reads or writes} Threading: any thread. */
-    public List<String> clientPackages() {
-        return List.of();
-    }
-
     /** {@return the beginnings of the names of all classes that pass the error of a fault on to their caller} Threading: any thread. */
     public List<String> libraryPackages() {
-        return clientPackages();
-    }
-
-    /**
-     * {@return the beginnings of the full names of the client methods with which a test reads a queue} A system names them if one client can both send and
-     * receive, so that its id says nothing. Threading: any thread.
-     */
-    public List<String> readingMethods() {
         return List.of();
     }
 
-    /** {@return the beginnings of the full names of the client methods in which a test waits while its message travels} Threading: any thread. */
-    public List<String> sendingMethods() {
-        return List.of();
-    }
-
-    /** {@return the methods with which a thread sends a message, receives a message, or waits for a message} Threading: any thread. */
+    /** {@return the methods of the usual clients that show whose call a request is} Threading: any thread. */
     public ClientCalls clientCalls() {
-        return new ClientCalls(Map.of(), Set.of(), Set.of());
-    }
-
-    /**
-     * {@return the full names of the client methods in which a thread waits for the answer to this request, before it can send its first message}
-     * Threading: any thread.
-     */
-    public List<String> preparingMethods(String api) {
-        return List.of();
+        return new ClientCalls(List.of(), Set.of(), Set.of());
     }
 
     /** {@return the beginnings of the names of the classes that only a consumer runs, if it has connections of its own} Threading: any thread. */

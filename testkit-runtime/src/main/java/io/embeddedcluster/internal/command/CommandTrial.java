@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.LinePort;
-import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
-import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.World;

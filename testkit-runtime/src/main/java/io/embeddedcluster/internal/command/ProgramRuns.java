@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.explore.Causes;
-import io.embeddedcluster.internal.explore.Dismissal;
-import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.Run;
-import io.embeddedcluster.internal.explore.Runner;
-import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.trial.Causes;
+import io.embeddedcluster.internal.explore.trial.Dismissal;
+import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.store.SeenStores;
 import io.embeddedcluster.internal.store.StoreWatch;

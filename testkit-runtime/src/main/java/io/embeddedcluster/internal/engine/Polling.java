@@ -27,7 +27,7 @@ public final class Polling {
      * of the test's work in each call.
      */
     private static final long LONGEST_PAUSE_NANOS =
-            SkippedTime.hasAgent() ? Duration.ofMillis(250).toNanos() : SHORTEST_PAUSE_NANOS;
+            SkippedTime.isOn() ? Duration.ofMillis(250).toNanos() : SHORTEST_PAUSE_NANOS;
 
     /** A change without an event prolongs a wait by at most one part in so many. */
     private static final int WAIT_PER_PAUSE = 16;

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Plan;
+import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.moment.LaterMoments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.time.Duration;
@@ -120,23 +121,23 @@ final class Agenda {
     }
 
     /** Takes note of the first run of a case. */
-    void learn(Case tried, CaseResult result, Optional<RunReport> run) {
+    void learn(Case tried, JudgedCase result, Optional<RunReport> run) {
         hasFind |= result.result().isFind();
-        run.ifPresent(observed -> {
+        run.ifPresent(runReport -> {
             Stream<String> errorPaths =
-                    observed.secondFaults().stream().map(second -> second.aim().moment());
+                    runReport.secondFaults().stream().map(second -> second.aim().moment());
             boolean hasNews =
-                    seen.addAll(Stream.of(Stream.of(observed.signature()), observed.notes().stream(), errorPaths)
+                    seen.addAll(Stream.of(Stream.of(runReport.signature()), runReport.notes().stream(), errorPaths)
                             .flatMap(some -> some)
                             .filter(text -> !text.isEmpty())
                             .map(Occurrence::general)
                             .toList());
             keys(tried).forEach(key -> {
                 worths.merge(key, hasNews ? WORTH_OF_NEWS : 0, Double::sum);
-                costs.merge(key, 1.0 + observed.time().dividedBy(TIME_PER_COST), Double::sum);
+                costs.merge(key, 1.0 + runReport.time().dividedBy(TIME_PER_COST), Double::sum);
             });
             if (result.result() == Result.PASSED || result.result() == Result.DIVERTED) {
-                observed.secondFaults().forEach(second -> add(tried.then(second.aim()), second));
+                runReport.secondFaults().forEach(second -> add(tried.then(second.aim()), second));
             }
         });
     }

@@ -1,6 +1,10 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.rest.Hold;
 import java.util.List;
 import java.util.Optional;

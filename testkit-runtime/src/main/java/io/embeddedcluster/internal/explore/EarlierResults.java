@@ -52,7 +52,7 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
     }
 
     /** {@return the row of a case in the present exploration, which remembers when the case was tried last} */
-    Summary.Row row(Case planned, CaseResult ended) {
+    Summary.Row row(Case planned, JudgedCase ended) {
         return new Summary.Row(
                 planned.name(),
                 planned.aims(),

@@ -6,6 +6,10 @@ import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Plan;
 import io.embeddedcluster.internal.explore.plan.PlanException;
+import io.embeddedcluster.internal.explore.run.Rehearsal;
+import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.report.Album;
 import io.embeddedcluster.internal.rest.Hold;
@@ -95,7 +99,7 @@ public record Exploration(
                                 .filter(row -> row.result() != Result.NOT_TRIED || row.triedAgo() > 0),
                         Plan.spared(Plan.planned(baselines.moments(), skipsTime)).stream()
                                 .filter(this::isWantedInShard)
-                                .map(planned -> earlier.row(planned, CaseResult.of(Result.SPARED, ""))))
+                                .map(planned -> earlier.row(planned, JudgedCase.of(Result.SPARED, ""))))
                 .flatMap(some -> some)
                 .toList();
         List<String> remarks = Stream.of(

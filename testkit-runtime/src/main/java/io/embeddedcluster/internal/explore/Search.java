@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.explore.Outcome.Ending;
 import io.embeddedcluster.internal.explore.judge.Confirmation;
 import io.embeddedcluster.internal.explore.judge.Controls;
 import io.embeddedcluster.internal.explore.judge.Judge;
@@ -8,6 +7,16 @@ import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.run.FaultRun;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Outcome.Ending;
+import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.Rehearsal;
+import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.explore.run.RunReport;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.Runs;
+import io.embeddedcluster.internal.explore.run.Showing;
 import io.embeddedcluster.internal.report.Album;
 import io.embeddedcluster.internal.report.Picture;
 import java.time.Duration;
@@ -47,7 +56,7 @@ final class Search {
     private final Runs runs;
     private final Album album;
     private final long beginNanos;
-    private final Map<Case, CaseResult> results = new LinkedHashMap<>();
+    private final Map<Case, JudgedCase> results = new LinkedHashMap<>();
 
     /** For the signature of each find, the result of a case that fails alike. */
     private final Map<String, Result> signatures = new HashMap<>();
@@ -111,8 +120,8 @@ final class Search {
         return !agenda.isEmpty();
     }
 
-    CaseResult result(Case planned) {
-        return results.getOrDefault(planned, CaseResult.of(Result.NOT_TRIED, ""));
+    JudgedCase result(Case planned) {
+        return results.getOrDefault(planned, JudgedCase.of(Result.NOT_TRIED, ""));
     }
 
     List<String> remarks() {
@@ -181,8 +190,8 @@ final class Search {
         OpenRun next = runs.await(ended.end()).hasPassed() ? ended : open.get(0);
         open.remove(next);
         Outcome first = runs.await(next.end());
-        CaseResult result = judge(next);
-        agenda.learn(next.planned(), result, first.observed());
+        JudgedCase result = judge(next);
+        agenda.learn(next.planned(), result, first.runReport());
         album.add(
                 next.planned().name(),
                 result.picture(),
@@ -203,7 +212,7 @@ final class Search {
         givenBackUntilNanos = nowNanos;
     }
 
-    private CaseResult judge(OpenRun run) {
+    private JudgedCase judge(OpenRun run) {
         Outcome first = runs.await(run.end());
         if (first.ending() == Ending.LOST) {
             giveTimeBack(run);
@@ -216,14 +225,14 @@ final class Search {
             makeRoomForOwnJvm();
             return judge(begin(run.planned(), new Way(Way.Place.OWN_JVM, exploration.own(), 1)));
         }
-        if (first.observed().isEmpty()) {
+        if (first.runReport().isEmpty()) {
             return withoutResult(run.planned(), first);
         }
-        if (!first.hasPassed() && first.observed().get().record().faults() == RunRecord.Faults.NONE_CAME) {
+        if (!first.hasPassed() && first.runReport().get().record().faults() == RunRecord.Faults.NONE_CAME) {
             countRunWithoutFault(first);
         }
         if (isStopped && !first.hasPassed()) {
-            return CaseResult.of(Result.NOT_TRIED, "");
+            return JudgedCase.of(Result.NOT_TRIED, "");
         }
         return new FurtherRuns(run, first).decide();
     }
@@ -235,9 +244,9 @@ final class Search {
         controls = controls.plus(outcome.hasPassed());
     }
 
-    private CaseResult withoutResult(Case planned, Outcome outcome) {
+    private JudgedCase withoutResult(Case planned, Outcome outcome) {
         if (outcome.hasStartFailed()) {
-            return CaseResult.of(Result.START_FAILED, "");
+            return JudgedCase.of(Result.START_FAILED, "");
         }
         outcome.report().ifPresent(defect -> failuresOfWorkers.putIfAbsent(planned.name(), defect));
         if (outcome.ending() == Ending.LOST) {
@@ -246,7 +255,7 @@ final class Search {
             remark("The case " + planned.name() + " has no result, because a run has failed outside of the test method"
                     + Calibration.inBrackets(outcome) + ".");
         }
-        return CaseResult.of(outcome.hasBegun() ? Result.UNKNOWN : Result.NOT_TRIED, outcome.text())
+        return JudgedCase.of(outcome.hasBegun() ? Result.UNKNOWN : Result.NOT_TRIED, outcome.text())
                 .with(outcome.page());
     }
 
@@ -276,21 +285,21 @@ final class Search {
         private final OpenRun run;
         private final Case planned;
         private final Outcome first;
-        private final RunReport observed;
+        private final RunReport runReport;
         private Confirmation confirmation;
 
         FurtherRuns(OpenRun run, Outcome first) {
             this.run = run;
             this.planned = run.planned();
             this.first = first;
-            this.observed = first.observed().orElseThrow();
-            this.confirmation = new Confirmation(observed.record(), false, List.of());
+            this.runReport = first.runReport().orElseThrow();
+            this.confirmation = new Confirmation(runReport.record(), false, List.of());
         }
 
-        CaseResult decide() {
+        JudgedCase decide() {
             if (!confirmation.suspicion().isFind()
-                    && Judge.of(observed.record(), true).isFind()) {
-                confirmation = new Confirmation(observed.record(), bearsLostRequest(), List.of());
+                    && Judge.of(runReport.record(), true).isFind()) {
+                confirmation = new Confirmation(runReport.record(), bearsLostRequest(), List.of());
             }
             if (!confirmation.suspicion().isFind()) {
                 return confirm();
@@ -298,7 +307,7 @@ final class Search {
             if (exploration.spec().accepted().has(exploration.spec().test(), planned)) {
                 return ending(Result.ACCEPTED);
             }
-            Result same = signatures.get(observed.signature());
+            Result same = signatures.get(runReport.signature());
             if (same != null) {
                 return ending(same);
             }
@@ -309,21 +318,21 @@ final class Search {
         private boolean bearsLostRequest() {
             return planned.withLostRequests()
                     .flatMap(other -> runs.execute(run.way().runner(), FaultRun.comparing(other, baselines))
-                            .observed())
+                            .runReport())
                     .filter(other -> Judge.of(other.record(), false) == Result.PASSED)
                     .isPresent();
         }
 
-        private CaseResult ending(Result result) {
+        private JudgedCase ending(Result result) {
             boolean hasNotes = first.hasPassed() || result == Result.DIVERTED;
-            String difference = hasNotes || observed.notes().isEmpty()
+            String difference = hasNotes || runReport.notes().isEmpty()
                     ? ""
-                    : Summary.DIFFERENCE + String.join("; ", observed.notes());
-            return new CaseResult(
-                    result, first.text() + difference, hasNotes ? observed.notes() : List.of(), "", first.page());
+                    : Summary.DIFFERENCE + String.join("; ", runReport.notes());
+            return new JudgedCase(
+                    result, first.text() + difference, hasNotes ? runReport.notes() : List.of(), "", first.page());
         }
 
-        private CaseResult confirm() {
+        private JudgedCase confirm() {
             Optional<Result> result = confirmation.result(controls, isTimeOver());
             if (result.isEmpty()) {
                 return repeat().orElseGet(this::confirm);
@@ -337,22 +346,22 @@ final class Search {
 
         /** A key can expire while the testkit holds the test, and no fault is to blame for this. */
         private boolean bearsHold() {
-            return observed.longestHold().isZero()
-                    || runs.execute(run.way().runner(), new Rehearsal(baselines, observed.longestHold()))
+            return runReport.longestHold().isZero()
+                    || runs.execute(run.way().runner(), new Rehearsal(baselines, runReport.longestHold()))
                             .hasPassed();
         }
 
         /** {@return the end of the case, if the run has not taken place} */
-        private Optional<CaseResult> repeat() {
+        private Optional<JudgedCase> repeat() {
             long turnNanos = System.nanoTime();
             CompletableFuture<Outcome> end =
                     runs.begin(run.way().runner(), FaultRun.confirming(planned, baselines, confirmation));
             controlsBeside(end, turnNanos);
             Outcome outcome = runs.await(end);
-            if (outcome.observed().isEmpty()) {
+            if (outcome.runReport().isEmpty()) {
                 return Optional.of(withoutResult(planned, outcome));
             }
-            confirmation = confirmation.plus(outcome.observed().get().record());
+            confirmation = confirmation.plus(outcome.runReport().get().record());
             return Optional.empty();
         }
 
@@ -377,11 +386,11 @@ final class Search {
         }
 
         /** Skipped time can cause a failure, so a find runs without skipped time if this is cheap. There the testkit cannot hold the test, which can win its race. */
-        private CaseResult show(Result result) {
+        private JudgedCase show(Result result) {
             ExplorationSpec spec = exploration.spec();
             boolean failsTest = spec.failures().has(result);
             boolean isTooLong = run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME
-                    && observed.time().compareTo(LONGEST_SHOWN) > 0;
+                    && runReport.time().compareTo(LONGEST_SHOWN) > 0;
             String when =
                     "run " + run.number() + ", and confirmed after " + elapsed().toSeconds() + " s";
             Showing showing = new Showing(
@@ -393,7 +402,7 @@ final class Search {
                     isTooLong,
                     album.withoutFaults());
             boolean isQuick = result == Result.VIOLATION
-                    && observed.longestHold().isZero()
+                    && runReport.longestHold().isZero()
                     && run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME;
             boolean needsRealTime = (failsTest || isQuick) && !isTooLong && !planned.isInSetUp();
             int tries = SHOWING_TRIES * confirmation.repeats().size() / confirmation.failureCount();
@@ -406,7 +415,7 @@ final class Search {
                 if (!shown.hasBegun() || shown.ending() == Ending.LOST) {
                     return withoutResult(planned, shown);
                 }
-                if (!observed.longestHold().isZero() && !refutes(shown)) {
+                if (!runReport.longestHold().isZero() && !refutes(shown)) {
                     runner = run.way().runner();
                 }
             }
@@ -415,26 +424,26 @@ final class Search {
 
         /** {@return whether a run has done the work that the find lacks} */
         private boolean refutes(Outcome shown) {
-            return observed.record().hasWorkLeft()
-                    && shown.observed()
+            return runReport.record().hasWorkLeft()
+                    && shown.runReport()
                             .map(RunReport::record)
                             .filter(record -> Judge.of(record, false) == Result.PASSED
                                     && record.differences().isEmpty())
                             .isPresent();
         }
 
-        private CaseResult found(Showing showing, Outcome shown) {
+        private JudgedCase found(Showing showing, Outcome shown) {
             shown.report().ifPresent(report -> failuresOfWorkers.put(planned.name(), report));
             Result same = showing.result().again();
-            signatures.put(observed.signature(), same);
-            shown.observed().ifPresent(again -> signatures.put(again.signature(), same));
-            return new CaseResult(
+            signatures.put(runReport.signature(), same);
+            shown.runReport().ifPresent(again -> signatures.put(again.signature(), same));
+            return new JudgedCase(
                     showing.result(),
                     showing.failsTest()
                             ? shown.text().lines().findFirst().orElse("")
                             : shown.text().strip(),
                     List.of(),
-                    observed.signature(),
+                    runReport.signature(),
                     shown.page());
         }
     }

@@ -43,7 +43,7 @@ public record Summary(
     /**
      * One case with its result.
      *
-     * @param failure as in {@link CaseResult}, like the notes and the signature
+     * @param failure as in {@link JudgedCase}, like the notes and the signature
      * @param triedAgo for a case that was not tried, how many explorations ago it was tried last; otherwise 0
      */
     public record Row(

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.run.Runner;
+
 /**
  * How the cases of an exploration run.
  *

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.run.Runner;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.ref.WeakReference;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.Predicate;
 
 /**
  * The inside of the public handle of a cluster. A public handle shows no internal type, so it registers its parts here.
@@ -57,9 +59,20 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
         return faults.target();
     }
 
-    /** {@return the senders of messages, as far as the testkit knows them} */
-    public KnownSenders senders() {
-        return faults.senders;
+    /**
+     * Notes a client that the testkit has injected into a test.
+     *
+     * @param hasSent says whether a request comes from this client
+     * @return a function that forgets the client
+     */
+    public Runnable addInjectedClient(Predicate<EdgeRequest> hasSent) {
+        faults.injectedClients.add(hasSent);
+        return () -> faults.injectedClients.remove(hasSent);
+    }
+
+    /** {@return whether a request comes from a client that the testkit has injected into a test} */
+    public boolean isOfInjectedClient(EdgeRequest request) {
+        return faults.injectedClients.stream().anyMatch(client -> client.test(request));
     }
 
     /** {@return the history, if the nodes can record it} */

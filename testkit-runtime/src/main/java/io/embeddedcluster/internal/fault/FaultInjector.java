@@ -12,6 +12,7 @@ import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -24,6 +25,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,7 @@ public class FaultInjector implements ClusterFaults {
     private @Nullable ChaosTarget target;
     private final RecordFiles recordFiles;
     private final Clients clients = new AllClients();
-    final KnownSenders senders = new KnownSenders();
+    final List<Predicate<EdgeRequest>> injectedClients = new CopyOnWriteArrayList<>();
 
     /**
      * Makes the faults of a cluster that has no topics.

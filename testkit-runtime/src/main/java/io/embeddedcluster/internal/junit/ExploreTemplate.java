@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.Failures;
-import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.QuietRun;
-import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.junit.retry.Retries;
 import java.lang.reflect.Method;
 import java.time.Duration;

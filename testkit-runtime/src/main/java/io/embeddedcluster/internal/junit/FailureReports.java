@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.explore.Run;
-import io.embeddedcluster.internal.explore.SetUp;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;

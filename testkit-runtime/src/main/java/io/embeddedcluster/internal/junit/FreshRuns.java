@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

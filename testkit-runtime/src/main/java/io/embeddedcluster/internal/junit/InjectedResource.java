@@ -24,7 +24,7 @@ public record InjectedResource(Object value, AutoCloseable closing) {
      * @param hasSent says whether a request comes from this client; any thread
      */
     public InjectedResource asSenderOfTest(RunningCluster cluster, Predicate<EdgeRequest> hasSent) {
-        Runnable forgetting = ClusterParts.of(cluster).senders().addClientOfTest(hasSent);
+        Runnable forgetting = ClusterParts.of(cluster).addInjectedClient(hasSent);
         return new InjectedResource(value, () -> {
             forgetting.run();
             closing.close();

@@ -7,7 +7,7 @@ import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.ResultFiles;
-import io.embeddedcluster.internal.explore.Runner;
+import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.junit.spelling.TestsOnClassPath;
 import io.embeddedcluster.internal.overview.NewExplorations;
 import java.io.IOException;

@@ -1,14 +1,17 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.application.HostedApplication;
-import io.embeddedcluster.internal.explore.Dismissal;
-import io.embeddedcluster.internal.explore.Run;
-import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.SetUp;
+import io.embeddedcluster.internal.explore.trial.Dismissal;
+import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.Callers;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -62,18 +65,21 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
 
     @Override
     public void whenWorldRuns(Runnable action) {
-        Runnable withSenders = () -> {
-            world().moments().noteTest(TestCode.of(context.getRequiredTestClass()));
-            HostedApplication.ofThisThread()
-                    .ifPresent(application -> world().clusters()
-                            .forEach(cluster -> application.noteSenders(cluster, this::isClassOfTest)));
+        Runnable withCallers = () -> {
+            Optional<HostedApplication> hosted = HostedApplication.ofThisThread();
+            TestCode code = TestCode.of(context.getRequiredTestClass())
+                    .withBeans(hosted.map(HostedApplication::classNames).orElse(Set.of()));
+            world().moments()
+                    .use(new Callers(
+                            Optional.of(SetUp.callWatch(code)),
+                            hosted.map(HostedApplication::sourcesOfTest).orElse(Set.of())));
             action.run();
         };
         UndeclaredRun.current()
                 .ifPresentOrElse(
                         run -> run.beginTest(
-                                isDeclared() ? Optional.of(TestWorlds.of(context)) : Optional.empty(), withSenders),
-                        withSenders);
+                                isDeclared() ? Optional.of(TestWorlds.of(context)) : Optional.empty(), withCallers),
+                        withCallers);
     }
 
     private boolean isDeclared() {

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.Run;
-import io.embeddedcluster.internal.explore.Runner;
 import io.embeddedcluster.internal.explore.Workers;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.junit.WorkerOrders.Executed;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.QuietRun;
-import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.Run;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

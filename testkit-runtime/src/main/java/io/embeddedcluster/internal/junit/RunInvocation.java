@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

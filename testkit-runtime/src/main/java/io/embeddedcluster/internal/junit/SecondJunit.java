@@ -60,7 +60,7 @@ final class SecondJunit implements TestExecutionListener {
                         .enableImplicitConfigurationParameters(false)
                         .configurationParameters(parameters)
                         .configurationParameter(PARALLEL, "false")
-                        .configurationParameters(SkippedTime.hasAgent() ? WITHOUT_TIMEOUTS : Map.of())
+                        .configurationParameters(SkippedTime.isOn() ? WITHOUT_TIMEOUTS : Map.of())
                         .parentConfigurationParameters(new Inherited(inherited))
                         .build(),
                 listener);

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.Trial;
+import io.embeddedcluster.internal.explore.trial.Trial;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.Engine;
-import io.embeddedcluster.internal.explore.SetUp;
+import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.fault.RunningClusters.Member;

@@ -2,11 +2,11 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.Note;
-import io.embeddedcluster.internal.explore.Causes;
-import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.QuietRun;
-import io.embeddedcluster.internal.explore.RunData;
-import io.embeddedcluster.internal.explore.SetUp;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.explore.run.SetUp;
+import io.embeddedcluster.internal.explore.trial.Causes;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.store.SeenStores;
 import io.embeddedcluster.internal.store.StoreWatch;
@@ -89,6 +89,7 @@ final class WorkerMain {
             } else {
                 NestedRun nested = SetUp.watch(
                         execute.run(),
+                        execute.test().id(),
                         () -> RunData.undoAfter(() -> NestedRun.execute(
                                 execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute))));
                 answer(execute, nested.find().map(Throwable.class::cast), nested.otherFailure());
@@ -102,10 +103,11 @@ final class WorkerMain {
             runs.beginRun(execute.seed());
             RunInvocation invocation = new RunInvocation(execute.run(), () -> meet(execute));
             Optional<Throwable> find = RunData.undoAfter(() -> {
-                Optional<Throwable> ofRun = SetUp.watch(execute.run(), () -> {
-                    junit.accept(invocation);
-                    return invocation.find();
-                });
+                Optional<Throwable> ofRun =
+                        SetUp.watch(execute.run(), execute.test().id(), () -> {
+                            junit.accept(invocation);
+                            return invocation.find();
+                        });
                 runs.replaceClustersOfOwner(0);
                 return ofRun;
             });

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.Outcome;
-import io.embeddedcluster.internal.explore.Run;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;

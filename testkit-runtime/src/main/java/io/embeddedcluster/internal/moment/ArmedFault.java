@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.internal.journal.Wakeups;
+import io.embeddedcluster.internal.source.TestStack;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;

@@ -75,8 +75,7 @@ record ContextFaults(Moments moments, HostedApplication application) {
                 .map(member -> member.faults().outage())
                 .toList();
         try {
-            return application.kill(moments.members().stream()
-                    .noneMatch(member -> member.senders().hasUnsentRecordOfTest()));
+            return application.kill(!moments.callers().hasOpenSendOfTest());
         } finally {
             outages.forEach(Fault::close);
         }

@@ -128,7 +128,7 @@ final class HeldMoment implements FaultContext {
 
     @Override
     public void sleep(Duration time) {
-        if (SkippedTime.hasAgent() && time.compareTo(LongFaults.ABSENCE) >= 0) {
+        if (SkippedTime.isOn() && time.compareTo(LongFaults.ABSENCE) >= 0) {
             skip(time);
         } else {
             Polling.awaitAny(fault, time, endOfTest);

@@ -4,6 +4,8 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.source.Caller;
+import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.Instance;
 import java.util.Collections;
 import java.util.List;
@@ -37,8 +39,8 @@ public record Hit(
                 moments.members().get(0).engine().journal().nowMicros(),
                 System.nanoTime(),
                 faultType.traits().contains(FaultType.Trait.LOSES_SILENTLY)
-                        && occurrence.instance().isEmpty()
-                        && test.callsDirectly(occurrence.member().adapter().clientPackages()));
+                        && occurrence.caller() != Caller.APPLICATION
+                        && test.callsDirectly(occurrence.member().adapter().libraryPackages()));
     }
 
     /** {@return whether the fault has come while the application or a client started} */

@@ -29,7 +29,7 @@ public record MomentCounts(
         long stepCount,
         List<String> sources,
         List<String> lists,
-        InputTargets targets,
+        OwnCalls ownCalls,
         List<String> wrongAddresses)
         implements Serializable {
 
@@ -60,7 +60,7 @@ public record MomentCounts(
      *
      * @param counts how often each side came, at least
      * @param faultTypes what can happen at the moment
-     * @param inputCalls for each side, the numbers of the calls in which the test seems to send a message to the application
+     * @param inputCalls for each side, the numbers of the test's {@link OwnCalls}
      * @param unusualCalls the numbers of the calls after which the client has gone on in another way than usually
      */
     public record Moment(
@@ -118,6 +118,7 @@ public record MomentCounts(
     /** {@return how many requests with input of the test the servers have handled} */
     int inputCount() {
         return wide.values().stream()
+                .filter(count -> count.moment().role() == RequestRole.SENDS)
                 .mapToInt(count -> count.moment()
                         .inputCalls()
                         .getOrDefault(FaultType.Side.AFTER, Set.of())
@@ -163,7 +164,8 @@ public record MomentCounts(
             return withoutReadings(exactNames, bySubject, other.bySubject);
         }
         if (other.wide.containsKey(name)) {
-            return Stream.of(least(ofAnySubject, other.wide));
+            return Stream.of(least(ofAnySubject, other.wide))
+                    .filter(any -> exact.isEmpty() || !exact.stream().allMatch(Count::isReadingOfTest));
         }
         List<String> withoutClient = exact.stream()
                 .flatMap(count -> count.namesForAnyClient().stream())

@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.internal.source.TestCode;
+import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.Collections;
@@ -59,12 +60,6 @@ public final class Moments implements AutoCloseable {
         /** A server has answered with nothing, as it does if a lock is taken or a queue is empty. This is no moment. */
         default void inVain(Occurrence request) {}
 
-        /** A client is about to start a consumer. */
-        default void subscribes(Occurrence request) {}
-
-        /** A client makes a request that it needs before its first send. */
-        default void prepares(Occurrence request) {}
-
         /** As {@link EffectWatcher#judge}. */
         default List<Finding> judge(Supplier<List<Finding>> check) {
             return check.get();
@@ -84,7 +79,7 @@ public final class Moments implements AutoCloseable {
     private Optional<Runnable> effectWatch = Optional.empty();
     private volatile Optional<HostedApplication> killableContext = Optional.empty();
     private volatile boolean hasLookedForContext;
-    private volatile Optional<TestCode> testCode = Optional.empty();
+    private volatile Callers callers = new Callers(Optional.empty(), Set.of());
 
     /** @param members of the world; the first member keeps the effects */
     public Moments(Supplier<List<ClusterParts>> members) {
@@ -111,14 +106,19 @@ public final class Moments implements AutoCloseable {
         return killableContext;
     }
 
-    /** Notes the code of the test that uses the world. */
-    public void noteTest(TestCode code) {
-        testCode = Optional.of(code);
+    /** Lets these callers say from now on whose call each request is. */
+    public void use(Callers next) {
+        callers = next;
+        members().forEach(next::watch);
+    }
+
+    Callers callers() {
+        return callers;
     }
 
     /** {@return the code of the test; empty for a command} */
     public Optional<TestCode> testCode() {
-        return testCode;
+        return callers.code();
     }
 
     /** {@return a function that removes the listener} */
@@ -141,6 +141,7 @@ public final class Moments implements AutoCloseable {
     }
 
     private Runnable watch(ClusterParts member) {
+        callers.watch(member);
         if (member.engine() instanceof ApplicationEngine application) {
             applications.add(application);
             application.watchStarts(new OfStarts());
@@ -285,32 +286,28 @@ public final class Moments implements AutoCloseable {
 
         private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
             RequestRole role = adapter.role(request.api());
-            if (request.isInVain() && !request.isFromNode() && role != RequestRole.NONE) {
-                Occurrence empty = occurrence(request, role, side);
-                listeners.forEach(listener -> listener.inVain(empty));
+            if (request.isFromNode()) {
+                return Optional.empty();
             }
-            if (role == RequestRole.SUBSCRIBES && side == FaultType.Side.BEFORE) {
-                listeners.forEach(listener -> listener.subscribes(occurrence(request, role, side)));
+            if (role == RequestRole.NONE || role == RequestRole.SUBSCRIBES) {
+                if (side == FaultType.Side.BEFORE) {
+                    callers.prepares(occurrence(request, role, side));
+                }
+                return role == RequestRole.SUBSCRIBES || adapter.startsClient(request.api())
+                        ? show(occurrence(request, RequestRole.STARTS, side))
+                        : Optional.empty();
             }
-            if (side == FaultType.Side.BEFORE
-                    && !adapter.preparingMethods(request.api()).isEmpty()) {
-                listeners.forEach(listener -> listener.prepares(occurrence(request, role, side)));
+            Occurrence call = occurrence(request, role, side);
+            Occurrence occurrence = call.by(callers.of(call));
+            if (request.isInVain()) {
+                listeners.forEach(listener -> listener.inVain(occurrence));
             }
-            if (!request.isFromNode()
-                    && (role == RequestRole.SUBSCRIBES
-                            || (role == RequestRole.NONE && adapter.startsClient(request.api())))) {
-                return show(occurrence(request, RequestRole.STARTS, side));
-            }
-            if (request.isFromNode()
-                    || request.isInVain()
-                    || role == RequestRole.NONE
-                    || (role == RequestRole.RECEIVES && side == FaultType.Side.BEFORE)) {
+            if (request.isInVain() || (role == RequestRole.RECEIVES && side == FaultType.Side.BEFORE)) {
                 return Optional.empty();
             }
             if (!hasEffects && side == FaultType.Side.AFTER && adapter.showsProgress(request.api())) {
                 progress();
             }
-            Occurrence occurrence = occurrence(request, role, side);
             if (occurrence.isReceipt()) {
                 lastReceipt = Optional.of(occurrence);
             }

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.world.Instance;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,10 +30,35 @@ public record Occurrence(
         EdgeRequest request,
         RequestRole role,
         FaultType.Side side,
-        Optional<Instance> instance) {
+        Optional<Instance> instance,
+        Caller caller) {
 
     private static final int MOST_SUBJECTS = 8;
     private static final String ANY_CLIENT = " by any client";
+
+    /** Makes an occurrence whose caller is not known. */
+    public Occurrence(
+            ClusterParts member,
+            String node,
+            EdgeRequest request,
+            RequestRole role,
+            FaultType.Side side,
+            Optional<Instance> instance) {
+        this(member, node, request, role, side, instance, Caller.UNKNOWN);
+    }
+
+    Occurrence by(Caller known) {
+        return new Occurrence(member, node, request, role, side, instance, known);
+    }
+
+    boolean mayBeOfTest() {
+        return caller == Caller.TEST || caller == Caller.MAYBE_TEST;
+    }
+
+    /** {@return the id of the client, or else its connection} */
+    String client() {
+        return request.clientId().isEmpty() ? request.peer() : request.clientId();
+    }
 
     /** {@return whether the application has an effect, which no server sees} */
     public boolean isEffect() {
@@ -89,13 +115,6 @@ public record Occurrence(
                                 .kind()))
                 .limit(MOST_SUBJECTS)
                 .toList();
-    }
-
-    /** {@return the {@link #general} names of all subjects of the request} */
-    Set<String> generalNames() {
-        return request.subjects().stream()
-                .map(subject -> general(subject.name()))
-                .collect(Collectors.toSet());
     }
 
     /** {@return the name of the moment with one subject} */

@@ -164,6 +164,9 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized Optional<Verdict> besideWork(Occurrence occurrence) {
+        if (occurrence.hasNode()) {
+            noteClient(occurrence);
+        }
         noteInstance(occurrence);
         return Optional.empty();
     }
@@ -174,11 +177,6 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         arrivals.end(request.request());
         staleWrites.add(request);
         request.stepNames().forEach(name -> add(name, Form.EMPTY_ANSWER, request, false));
-    }
-
-    @Override
-    public synchronized void subscribes(Occurrence request) {
-        noteClient(request);
     }
 
     /** The message of a server has only one side. A link without servers shows both sides, and the second side counts. */

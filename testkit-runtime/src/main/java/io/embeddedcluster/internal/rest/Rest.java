@@ -151,8 +151,8 @@ public final class Rest implements Activity {
 
     /** Waits for the work that follows the end of a test. In real time, this wait is brief. */
     public void awaitAfterTest() {
-        Duration time = SkippedTime.hasAgent() ? usual(moments) : BRIEF;
-        if (!SkippedTime.hasAgent() || !hasRested(time)) {
+        Duration time = SkippedTime.isOn() ? usual(moments) : BRIEF;
+        if (!SkippedTime.isOn() || !hasRested(time)) {
             await(time);
         }
     }

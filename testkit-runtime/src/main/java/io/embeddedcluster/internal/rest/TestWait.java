@@ -18,7 +18,7 @@ public record TestWait(String place, int line, Kind kind, boolean isInLibrary, l
         SIGNAL,
         /** The test is about to wait for a message in its own client, whose clock must stay as it is. */
         POLL,
-        /** The test has a monitor or an event loop that the application may need, so the testkit must not hold it. */
+        /** The test has a monitor that the application may need, so the testkit must not hold it. */
         SHARED
     }
 }

@@ -3,8 +3,8 @@ package io.embeddedcluster.internal.rest;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.moment.Moments;
-import io.embeddedcluster.internal.moment.TestStack;
 import io.embeddedcluster.internal.source.TestCode;
+import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class TestWaits implements AutoCloseable {
 
     private static final String AGENT = "io.embeddedcluster.internal.agent.";
     private static final String MOCKITO = "org.mockito.internal.verification.";
-    private static final String COROUTINES = "kotlinx.coroutines.";
+    private static final String RUN_BLOCKING = "kotlinx.coroutines.BlockingCoroutine";
 
     /** These classes read the clock for a wait, although they are not on its stack. */
     private static final Set<String> TIMERS = Set.of("org.mockito.internal.util.Timer");
@@ -42,6 +42,8 @@ public final class TestWaits implements AutoCloseable {
     private final List<String> clientPackages;
     private final Function<TestWait, Duration> listener;
     private final Runnable endOfPolls;
+    private final CoroutineTimeouts timeouts;
+    private final Runnable endOfTimeouts;
 
     /**
      * Watches the present thread.
@@ -57,6 +59,12 @@ public final class TestWaits implements AutoCloseable {
                         .flatMap(member -> member.adapter().clientCalls().polls().stream())
                         .collect(Collectors.toSet()),
                 (method, arguments) -> beforePoll());
+        this.timeouts = new CoroutineTimeouts(moments.members().get(0).engine());
+        this.endOfTimeouts = SkippedTime.watchCalls(Set.of(CoroutineTimeouts.SCHEDULE), (method, objects) -> {
+            if (Thread.currentThread().equals(test) && isInRunBlocking(stack())) {
+                objects.forEach(timeouts::takeOver);
+            }
+        });
         SkippedTime.afterNextWait(test, this::afterWait);
     }
 
@@ -64,8 +72,23 @@ public final class TestWaits implements AutoCloseable {
         long beginNanos = SkippedTime.waitBeginNanos();
         boolean hasTimedOut = SkippedTime.hasTimedOut();
         List<StackTraceElement> stack = stack();
-        kindOf(stack, this::isOfTest).ifPresent(kind -> show(stack, kind, beginNanos, hasTimedOut));
+        if (innermost(stack).equals(RUN_BLOCKING) && isInRunBlocking(stack)) {
+            boolean isDue = timeouts.isDue();
+            if (ask(stack, TestWait.Kind.SIGNAL, beginNanos, isDue).isZero() && isDue) {
+                timeouts.fire();
+            }
+        } else {
+            kindOf(stack, this::isOfTest).ifPresent(kind -> show(stack, kind, beginNanos, hasTimedOut));
+        }
         SkippedTime.afterNextWait(test, this::afterWait);
+    }
+
+    private boolean isInRunBlocking(List<StackTraceElement> stack) {
+        return names(stack).anyMatch(RUN_BLOCKING::equals) && hasOnlyTest(stack, this::isOfTest);
+    }
+
+    private static boolean hasOnlyTest(List<StackTraceElement> stack, Predicate<String> isOfTest) {
+        return names(stack).allMatch(JDK.asMatchPredicate().or(isOfTest).or(LIBRARIES.asMatchPredicate()));
     }
 
     private void beforePoll() {
@@ -111,13 +134,11 @@ public final class TestWaits implements AutoCloseable {
         String innermost = innermost(stack);
         boolean isOwn = !stack.isEmpty()
                 && names(stack).takeWhile(JDK.asMatchPredicate()).allMatch(WAITS_OF_JDK.asMatchPredicate())
-                && (innermost.startsWith(MOCKITO)
-                        || names(stack)
-                                .allMatch(JDK.asMatchPredicate().or(isOfTest).or(LIBRARIES.asMatchPredicate())));
+                && (innermost.startsWith(MOCKITO) || hasOnlyTest(stack, isOfTest));
         if (!isOwn) {
             return Optional.empty();
         }
-        if (hasHook(stack, "waitOn") || innermost.startsWith(COROUTINES)) {
+        if (hasHook(stack, "waitOn")) {
             return Optional.of(TestWait.Kind.SHARED);
         }
         boolean isSleep = hasHook(stack, "sleep")
@@ -133,35 +154,44 @@ public final class TestWaits implements AutoCloseable {
     }
 
     private void show(List<StackTraceElement> stack, TestWait.Kind kind, long beginNanos, boolean hasTimedOut) {
+        Duration uncounted = ask(stack, kind, beginNanos, hasTimedOut);
+        if (!uncounted.isZero()) {
+            // A sleep must end, so that the test looks again. A delay of a coroutine is such a sleep.
+            Set<String> classes = Stream.concat(names(stack), TIMERS.stream())
+                    .filter(name ->
+                            kind != TestWait.Kind.SLEEP || !JDK.matcher(name).matches())
+                    .filter(name -> !name.startsWith("kotlinx.")
+                            && clientPackages.stream().noneMatch(name::startsWith))
+                    .collect(Collectors.toSet());
+            SkippedTime.hideTime(classes, uncounted.toNanos());
+        }
+    }
+
+    /** {@return the time that the wait must not count} */
+    private Duration ask(List<StackTraceElement> stack, TestWait.Kind kind, long beginNanos, boolean hasTimedOut) {
         String place = stack.stream()
                 .filter(frame -> isOfTest(frame.getClassName()) && frame.getLineNumber() > 0)
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
                 .collect(Collectors.joining(" "));
-        // A sleep must end, so that the test looks again.
-        Set<String> classes = Stream.concat(names(stack), TIMERS.stream())
-                .filter(name ->
-                        kind != TestWait.Kind.SLEEP || !JDK.matcher(name).matches())
-                .filter(name -> clientPackages.stream().noneMatch(name::startsWith))
-                .collect(Collectors.toSet());
         try {
-            Duration uncounted = listener.apply(new TestWait(
+            return listener.apply(new TestWait(
                     place,
                     stack.get(stack.size() - 1).getLineNumber(),
                     kind,
                     !isOfTest(innermost(stack)),
                     beginNanos,
                     hasTimedOut));
-            if (!uncounted.isZero()) {
-                SkippedTime.hideTime(classes, uncounted.toNanos());
-            }
         } catch (EngineException interrupted) {
             // The thread is still interrupted, so its own wait ends too.
+            return Duration.ZERO;
         }
     }
 
     @Override
     public void close() {
         endOfPolls.run();
+        endOfTimeouts.run();
+        timeouts.close();
         SkippedTime.afterNextWait(test, () -> {});
         SkippedTime.showAllTime();
     }

@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.source;
 
-/** The code of the project that a thread executes. */
+/** The side that has made a call, from the surest call of the test to the surest call of the application. */
 public enum Caller {
-    /** Only the main sources. */
-    MAIN_SOURCES,
-    /** Also the test sources, but not the class of the test. */
-    BESIDE_THE_TEST,
-    /** The class of the test, or only libraries, which can work for the test. */
-    MAYBE_THE_TEST
+    TEST,
+    /** The call can be the test's, but nothing proves it. */
+    MAYBE_TEST,
+    /** The call counts as the application's, although its stack does not show this. */
+    UNKNOWN,
+    APPLICATION
 }

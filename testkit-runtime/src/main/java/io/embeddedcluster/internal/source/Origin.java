@@ -31,7 +31,7 @@ enum Origin {
             return TEST;
         }
         boolean isOfProject = location.endsWith("/") || (!location.isEmpty() && haveSameOwner(type, test));
-        if (!isOfProject || type.getName().startsWith(TestCode.OF_TESTKIT)) {
+        if (!isOfProject || type.getName().startsWith("io.embeddedcluster.")) {
             return LIBRARY;
         }
         String module = module(location);

@@ -1,10 +1,7 @@
 package io.embeddedcluster.internal.source;
 
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Recognizes a {@code @QuarkusTest}. Quarkus loads such a class together with its application, keeps the application for all later classes, and cannot
@@ -15,21 +12,16 @@ public final class QuarkusTests {
     public static final String PACKAGE = "io.quarkus.";
 
     private static final String ANNOTATION = PACKAGE + "test.junit.QuarkusTest";
-    private static final Pattern OUTERMOST_CLASS = Pattern.compile("\\[class:([^]]+)]");
 
     private QuarkusTests() {}
 
     /** {@return whether the test or class with this id of JUnit is such a test} */
     public static boolean have(String testId) {
-        Matcher name = OUTERMOST_CLASS.matcher(testId);
-        return name.find()
-                && ReflectionSupport.tryToLoadClass(name.group(1)).toOptional().stream()
-                        .flatMap(test -> Stream.<Class<?>>iterate(test, Objects::nonNull, Class::getSuperclass))
-                        .flatMap(type -> Stream.of(type.getAnnotations()))
-                        .flatMap(direct -> Stream.concat(
-                                Stream.of(direct),
-                                Stream.of(direct.annotationType().getAnnotations())))
-                        .anyMatch(annotation ->
-                                annotation.annotationType().getName().equals(ANNOTATION));
+        return TestCode.classOf(testId).stream()
+                .flatMap(test -> Stream.<Class<?>>iterate(test, Objects::nonNull, Class::getSuperclass))
+                .flatMap(type -> Stream.of(type.getAnnotations()))
+                .flatMap(direct -> Stream.concat(
+                        Stream.of(direct), Stream.of(direct.annotationType().getAnnotations())))
+                .anyMatch(annotation -> annotation.annotationType().getName().equals(ANNOTATION));
     }
 }

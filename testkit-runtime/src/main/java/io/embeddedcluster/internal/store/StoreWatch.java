@@ -18,7 +18,7 @@ public interface StoreWatch {
 
     /** {@return a watch of this JVM, which must have no other work} It leaves out what the JVM has opened so far. */
     static StoreWatch ofWorker() {
-        if (!SkippedTime.hasAgent()) {
+        if (!SkippedTime.isOn()) {
             return OpenDescriptors.ofThisProcess();
         }
         return () -> {

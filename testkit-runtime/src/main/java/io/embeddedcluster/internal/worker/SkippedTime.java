@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 public final class SkippedTime {
 
     private static final Optional<Class<?>> AGENT = agent();
+    private static final boolean OWNS_CLOCK =
+            callAgent("ownsClock").map(Boolean.class::cast).orElse(false);
     private static final LongSupplier REAL_CLOCK =
             call("realClock").map(LongSupplier.class::cast).orElse(System::nanoTime);
     private static final LongSupplier SKIPPED_CLOCK =
@@ -31,8 +33,13 @@ public final class SkippedTime {
         }
     }
 
-    /** {@return whether this JVM has the agent} */
-    public static boolean hasAgent() {
+    /** {@return whether this JVM has an agent that skips time} */
+    public static boolean isOn() {
+        return OWNS_CLOCK;
+    }
+
+    /** {@return whether {@link #watchCalls} works, as it does in each worker} */
+    public static boolean seesCalls() {
         return AGENT.isPresent();
     }
 
@@ -150,14 +157,20 @@ public final class SkippedTime {
      * Shows each call of some methods to a listener, on the calling thread.
      *
      * @param methods each with the full name of its class
-     * @param listener gets the method and the objects among its first two arguments; must not throw
+     * @param listener gets the method, its object, and the objects among its first four arguments; must not throw
      * @return a function that ends the watch
      */
     public static Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener) {
-        return call("watchCalls", methods, listener).map(Runnable.class::cast).orElse(() -> {});
+        return callAgent("watchCalls", methods, listener)
+                .map(Runnable.class::cast)
+                .orElse(() -> {});
     }
 
     private static Optional<Object> call(String name, Object... arguments) {
+        return OWNS_CLOCK ? callAgent(name, arguments) : Optional.empty();
+    }
+
+    private static Optional<Object> callAgent(String name, Object... arguments) {
         return AGENT.map(agent -> {
             try {
                 return Stream.of(agent.getMethods())

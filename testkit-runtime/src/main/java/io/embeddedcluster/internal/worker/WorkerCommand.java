@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * How to start a JVM with the class path, the options, the environment and the working folder of this JVM.
  *
  * @param classPath as URLs
- * @param skipsTime whether the JVM gets the agent
+ * @param skipsTime otherwise the agent only watches the calls of clients
  */
 public record WorkerCommand(String mainClass, List<String> classPath, boolean skipsTime) {
 
@@ -94,10 +94,8 @@ public record WorkerCommand(String mainClass, List<String> classPath, boolean sk
             words.add(REPEATED_STARTS);
         }
         words.addAll(inherited);
-        if (skipsTime) {
-            Path agent = agent(folder.resolve("agent.jar"));
-            words.addAll(List.of("-Xbootclasspath/a:" + agent, "-javaagent:" + agent));
-        }
+        Path agent = agent(folder.resolve("agent.jar"));
+        words.addAll(List.of("-Xbootclasspath/a:" + agent, "-javaagent:" + agent + (skipsTime ? "" : "=calls")));
         words.addAll(
                 List.of("-cp", classPathJar(folder.resolve("class-path.jar")).toString(), mainClass));
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);

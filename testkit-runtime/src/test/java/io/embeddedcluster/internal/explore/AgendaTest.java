@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Plan;
+import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.LaterMoments;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class AgendaTest {
 
-    private static final CaseResult PASSED = CaseResult.of(Result.PASSED, "");
+    private static final JudgedCase PASSED = JudgedCase.of(Result.PASSED, "");
 
     private static Case single(String fault, int key) {
         return new Case("middle", List.of(new ArmedFault.Aim("SET of key " + key, 1, fault)));
@@ -91,7 +92,7 @@ class AgendaTest {
     void searchWithAFindEndsWithItsPlan() {
         Agenda agenda = agenda(List.of(single("nack", 1)), List.of(single("nack", 2)));
 
-        agenda.learn(agenda.take(), CaseResult.of(Result.VIOLATION, ""), Optional.empty());
+        agenda.learn(agenda.take(), JudgedCase.of(Result.VIOLATION, ""), Optional.empty());
 
         assertThat(agenda.isEmpty()).isTrue();
         assertThat(agenda.furtherCount()).isOne();

@@ -38,7 +38,7 @@ class EarlierResultsTest {
         List<Summary.Row> rows = PLAN.stream()
                 .map(planned -> earlier.row(
                         planned,
-                        CaseResult.of(
+                        JudgedCase.of(
                                 !tried.contains(planned)
                                         ? Result.NOT_TRIED
                                         : bugs.contains(planned) ? Result.VIOLATION : Result.PASSED,

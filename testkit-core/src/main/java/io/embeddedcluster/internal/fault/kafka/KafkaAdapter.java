@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
+import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -130,11 +132,6 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> clientPackages() {
-        return List.of("org.apache.kafka.clients.consumer.", "org.springframework.kafka.test.utils.KafkaTestUtils");
-    }
-
-    @Override
     public List<String> libraryPackages() {
         return List.of(
                 "org.apache.kafka.clients.",
@@ -156,21 +153,32 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> preparingMethods(String api) {
-        return api.equals("METADATA")
-                ? List.of("org.apache.kafka.clients.producer.KafkaProducer.waitOnMetadata")
-                : List.of();
-    }
-
-    @Override
-    public List<String> sendingMethods() {
-        return List.of("org.apache.kafka.clients.producer.");
-    }
-
-    @Override
     public ClientCalls clientCalls() {
         return new ClientCalls(
-                Map.of("org.apache.kafka.clients.producer.KafkaProducer.send", "topic"),
+                List.of(
+                        Call.of("org.apache.kafka.clients.producer.KafkaProducer.send", "PRODUCE", "topic")
+                                .as(Kind.BATCHED),
+                        Call.of(
+                                        "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onAcknowledgement",
+                                        "PRODUCE",
+                                        "topic")
+                                .as(Kind.RESULT),
+                        Call.of(
+                                        "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onSendError",
+                                        "PRODUCE",
+                                        "topic")
+                                .as(Kind.RESULT),
+                        Call.of("org.apache.kafka.clients.producer.KafkaProducer.waitOnMetadata", "METADATA")
+                                .as(Kind.PREPARING),
+                        Call.of(
+                                "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
+                                "FETCH",
+                                "clientId",
+                                "getClientId"),
+                        Call.of(
+                                "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll",
+                                "SHARE_FETCH",
+                                "clientId")),
                 Set.of(
                         "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
                         "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"),

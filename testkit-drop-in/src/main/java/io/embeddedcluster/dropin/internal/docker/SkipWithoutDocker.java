@@ -1,6 +1,6 @@
 package io.embeddedcluster.dropin.internal.docker;
 
-import io.embeddedcluster.internal.explore.Causes;
+import io.embeddedcluster.internal.explore.trial.Causes;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;

@@ -4,6 +4,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -83,18 +84,6 @@ final class JmsAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> readingMethods() {
-        return List.of(
-                "org.apache.activemq.ActiveMQSession.createConsumer",
-                "org.apache.activemq.ActiveMQContext.createConsumer",
-                "org.apache.activemq.artemis.jms.client.ActiveMQSession.createConsumer",
-                "org.apache.activemq.artemis.jms.client.ActiveMQJMSContext.createConsumer",
-                "org.apache.qpid.jms.JmsSession.createConsumer",
-                "org.apache.qpid.jms.JmsContext.createConsumer",
-                "org.springframework.jms.core.JmsTemplate.receive");
-    }
-
-    @Override
     public Duration reconnectPause() {
         return RECONNECT_PAUSE;
     }
@@ -105,28 +94,24 @@ final class JmsAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> sendingMethods() {
-        return List.of(
-                "org.apache.activemq.ActiveMQMessageProducer",
-                "org.apache.activemq.ActiveMQProducer",
-                "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer",
-                "org.apache.activemq.artemis.jms.client.ActiveMQJMSProducer",
-                "org.apache.qpid.jms.JmsMessageProducer",
-                "org.apache.qpid.jms.JmsProducer",
-                "org.springframework.jms.core.JmsTemplate.send",
-                "org.springframework.jms.core.JmsTemplate.convertAndSend");
-    }
-
-    @Override
     public ClientCalls clientCalls() {
         return new ClientCalls(
-                Map.of(
-                        "org.apache.activemq.ActiveMQSession.send",
-                        "getPhysicalName",
-                        "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer.doSendx",
-                        "getAddress",
-                        "org.apache.qpid.jms.JmsSession.send",
-                        "getAddress"),
+                List.of(
+                        Call.of("org.apache.activemq.ActiveMQSession.send", "SEND", "getPhysicalName"),
+                        Call.of(
+                                "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer.doSendx",
+                                "SEND",
+                                "getAddress"),
+                        Call.of("org.apache.qpid.jms.JmsSession.send", "SEND", "getAddress"),
+                        Call.of(
+                                "org.apache.activemq.ActiveMQSession.createConsumer",
+                                EdgeRequest.MESSAGE,
+                                "getPhysicalName"),
+                        Call.of(
+                                "org.apache.activemq.artemis.jms.client.ActiveMQSession.createConsumer",
+                                EdgeRequest.MESSAGE,
+                                "getAddress"),
+                        Call.of("org.apache.qpid.jms.JmsSession.createConsumer", EdgeRequest.MESSAGE, "getAddress")),
                 Set.of(
                         "org.apache.activemq.ActiveMQMessageConsumer.beforeMessageIsConsumed",
                         "org.apache.activemq.artemis.jms.client.ActiveMQMessage.doBeforeReceive",

@@ -3,6 +3,8 @@ package io.embeddedcluster.rabbitmq.internal.catalog;
 import static io.embeddedcluster.internal.application.UrlParts.encoded;
 
 import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
+import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -71,16 +73,6 @@ final class RabbitAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> readingMethods() {
-        return List.of(
-                "com.rabbitmq.client.impl.ChannelN.basicGet",
-                "com.rabbitmq.client.impl.ChannelN.basicConsume",
-                "com.rabbitmq.client.impl.recovery.AutorecoveringChannel.basicGet",
-                "com.rabbitmq.client.impl.recovery.AutorecoveringChannel.basicConsume",
-                "org.springframework.amqp.rabbit.core.RabbitTemplate.receive");
-    }
-
-    @Override
     public boolean mayLeadTo(RequestSubject target, String queue) {
         return target.kind().equals(Subjects.EXCHANGE) || super.mayLeadTo(target, queue);
     }
@@ -102,26 +94,14 @@ final class RabbitAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> preparingMethods(String api) {
-        return api.equals("CHANNEL_OPEN") ? List.of("com.rabbitmq.client.impl.ChannelN.open") : List.of();
-    }
-
-    @Override
-    public List<String> sendingMethods() {
-        return Stream.of(
-                        "ChannelN",
-                        "AMQConnection",
-                        "recovery.AutorecoveringChannel",
-                        "recovery.AutorecoveringConnection")
-                .flatMap(type -> Stream.of("basicPublish", "waitForConfirms", "txCommit", "close")
-                        .map(method -> "com.rabbitmq.client.impl." + type + "." + method))
-                .toList();
-    }
-
-    @Override
     public ClientCalls clientCalls() {
         return new ClientCalls(
-                Map.of("com.rabbitmq.client.impl.ChannelN.basicPublish", ClientCalls.AS_GIVEN),
+                List.of(
+                        Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicPublish", "PUBLISH", 2),
+                        Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicGet", "GET", 1),
+                        Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicConsume", EdgeRequest.MESSAGE, 1),
+                        Call.of("com.rabbitmq.client.impl.ChannelN.open", "CHANNEL_OPEN")
+                                .as(Kind.PREPARING)),
                 Set.of(
                         "com.rabbitmq.client.impl.ChannelN.basicGet",
                         "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",

@@ -5,6 +5,7 @@ import static io.embeddedcluster.internal.application.UrlParts.encoded;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -184,7 +185,9 @@ final class RedisAdapter extends SystemAdapter {
     @Override
     public ClientCalls clientCalls() {
         return new ClientCalls(
-                Map.of(),
+                List.of(
+                        Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType"),
+                        Call.of("org.redisson.command.CommandAsyncService.async", "", "getName")),
                 Set.of(),
                 Set.of(
                         "redis.clients.jedis.Jedis.blpop",
@@ -194,16 +197,8 @@ final class RedisAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> clientPackages() {
+    public List<String> libraryPackages() {
         return List.of("redis.clients.", "io.lettuce.", "org.redisson.", "org.springframework.data.redis.");
-    }
-
-    @Override
-    public List<String> sendingMethods() {
-        return Stream.of("Jedis", "UnifiedJedis")
-                .flatMap(type -> SENDING.stream()
-                        .map(command -> "redis.clients.jedis." + type + "." + command.toLowerCase(Locale.ROOT)))
-                .toList();
     }
 
     @Override

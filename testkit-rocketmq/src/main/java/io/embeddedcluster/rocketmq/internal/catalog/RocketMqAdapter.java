@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -66,27 +67,21 @@ final class RocketMqAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> clientPackages() {
+    public List<String> libraryPackages() {
         return List.of("org.apache.rocketmq.client.", "org.apache.rocketmq.spring.core.");
-    }
-
-    @Override
-    public List<String> sendingMethods() {
-        return List.of("org.apache.rocketmq.client.producer.");
     }
 
     @Override
     public ClientCalls clientCalls() {
         return new ClientCalls(
-                Map.of(
-                        "org.apache.rocketmq.client.producer.DefaultMQProducer.send",
-                        "getTopic",
-                        "org.apache.rocketmq.client.producer.DefaultMQProducer.sendOneway",
-                        "getTopic",
-                        "org.apache.rocketmq.client.producer.DefaultMQProducer.request",
-                        "getTopic",
-                        "org.apache.rocketmq.client.producer.TransactionMQProducer.sendMessageInTransaction",
-                        "getTopic"),
+                List.of(
+                        Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.send", "SEND", "getTopic"),
+                        Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.sendOneway", "SEND", "getTopic"),
+                        Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.request", "SEND", "getTopic"),
+                        Call.of(
+                                "org.apache.rocketmq.client.producer.TransactionMQProducer.sendMessageInTransaction",
+                                "SEND",
+                                "getTopic")),
                 Set.of(
                         "org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll",
                         "org.apache.rocketmq.client.impl.consumer.ConsumeMessageConcurrentlyService$ConsumeRequest.run",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Names the writes that have overtaken a late request, a late commit, or the effect of an instance that stood still. */
-public final class Overtaking {
+final class Overtaking {
 
     private static final int MOST_WRITES = 4;
 
@@ -18,7 +18,7 @@ public final class Overtaking {
      * @param kind of the request, commit or effect
      * @param instance that has sent it; empty if its client belongs to no instance
      */
-    public static Optional<String> story(List<Step> after, String kind, String instance) {
+    static Optional<String> story(List<Step> after, String kind, String instance) {
         List<Step> earlier = after.stream()
                 .takeWhile(step -> !step.kind().equals(kind) || !step.instance().equals(instance))
                 .toList();

@@ -19,19 +19,19 @@ import java.util.stream.Stream;
  * @param actor the name of the application or the instance
  * @param before oldest first, like the steps after the fault
  */
-public record StepsAroundFault(String actor, List<Step> before, List<Step> after) {
+record StepsAroundFault(String actor, List<Step> before, List<Step> after) {
 
     private static final int MOST_KINDS = 3;
 
     /** Cuts the steps of the actor until the failure in two. The oldest step comes first. */
-    public static StepsAroundFault of(String actor, List<Step> steps, long faultNanos) {
+    static StepsAroundFault of(String actor, List<Step> steps, long faultNanos) {
         List<Step> before =
                 steps.stream().filter(step -> step.nanos() - faultNanos <= 0).toList();
         return new StepsAroundFault(actor, before, steps.subList(before.size(), steps.size()));
     }
 
     /** {@return the nearest steps on both sides, in two sentences; empty without steps} */
-    public Optional<String> story() {
+    Optional<String> story() {
         if (before.isEmpty() && after.isEmpty()) {
             return Optional.empty();
         }
@@ -56,7 +56,7 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
     }
 
     /** {@return a step in another system that came between a write and its commit, if the fault has come before the commit} */
-    public Optional<String> stepInOpenTransaction() {
+    Optional<String> stepInOpenTransaction() {
         List<Step> open = sinceOpenWrite();
         return open.stream()
                 .filter(step -> !step.system().equals(open.get(0).system()) && !step.isReceipt())
@@ -66,7 +66,7 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
     }
 
     /** {@return the commit of a transaction that was open at the fault, if it is the next step of the actor in this system} */
-    public Optional<Step> lateCommit() {
+    Optional<Step> lateCommit() {
         return sinceOpenWrite().stream()
                 .findFirst()
                 .flatMap(write -> after.stream()
@@ -80,7 +80,7 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
      *
      * @param hasHadEmptyAnswer tests whether a kind of write has had an empty answer after the fault, and never without faults
      */
-    public Optional<String> markBeforeWork(Predicate<String> hasHadEmptyAnswer) {
+    Optional<String> markBeforeWork(Predicate<String> hasHadEmptyAnswer) {
         return reversed(before).stream()
                 .filter(step -> step.isWrite() && hasHadEmptyAnswer.test(step.kind()))
                 .findFirst()
@@ -93,7 +93,7 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
      *
      * @param request the kind of a write that the fault has kept from its server
      */
-    public Optional<String> confirmationBefore(String request) {
+    Optional<String> confirmationBefore(String request) {
         return after.stream()
                 .takeWhile(step -> !step.kind().equals(request))
                 .filter(step -> step.role() == RequestRole.CONFIRMS)
@@ -103,7 +103,7 @@ public record StepsAroundFault(String actor, List<Step> before, List<Step> after
     }
 
     /** {@return that the actor still gets messages, but writes no more} The last message can need no write. */
-    public Optional<String> endOfWrites() {
+    Optional<String> endOfWrites() {
         return reversed(before).stream()
                 .filter(Step::isWrite)
                 .findFirst()

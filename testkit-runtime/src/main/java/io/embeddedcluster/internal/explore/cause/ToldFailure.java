@@ -7,18 +7,18 @@ import java.util.Optional;
  *
  * @param reason empty if the failure names no reason
  */
-public record ToldFailure(String consequence, Optional<String> reason) {
+record ToldFailure(String consequence, Optional<String> reason) {
 
     /** The story of an effect begins with its quoted name, which can have any characters, and goes on with these characters. */
     private static final String END_OF_NAME = "\" was ";
 
     /** {@return a failure that is only a consequence} */
-    public static ToldFailure withoutReason(String text) {
+    static ToldFailure withoutReason(String text) {
         return new ToldFailure(withoutFullStop(text), Optional.empty());
     }
 
     /** Cuts the story of a check at its first colon that stands neither in quotes nor in brackets. */
-    public static ToldFailure of(String story) {
+    static ToldFailure of(String story) {
         boolean isQuoted = false;
         int depth = 0;
         int first = story.startsWith("\"") ? story.indexOf(END_OF_NAME) + 1 : 0;

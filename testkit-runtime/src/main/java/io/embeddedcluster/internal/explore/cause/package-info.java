@@ -1,5 +1,5 @@
 /**
- * The parts of a cause: the reason of a check, the way of one message, and the order of steps. Each sentence states what a run has recorded, and no sentence changes a verdict.
+ * Explains a find. Start with {@code Find}. A cause has the reason of a check, the way of one message, and the order of steps. Each sentence states what a run has recorded, and no sentence changes a verdict.
  * Threading: all types are immutable.
  */
 @NullMarked

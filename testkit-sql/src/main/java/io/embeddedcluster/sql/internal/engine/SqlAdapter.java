@@ -64,7 +64,7 @@ final class SqlAdapter extends SystemAdapter {
     }
 
     @Override
-    public List<String> clientPackages() {
+    public List<String> libraryPackages() {
         return List.of(
                 "org.postgresql.",
                 "com.mysql.",
@@ -75,20 +75,15 @@ final class SqlAdapter extends SystemAdapter {
                 "org.springframework.orm.",
                 "org.springframework.dao.",
                 "org.springframework.transaction.",
+
+                // A repository of Spring Data is such a proxy.
+                "org.springframework.aop.framework.JdkDynamicAopProxy",
                 "org.hibernate.",
                 "org.jooq.",
                 "org.jdbi.",
                 "org.h2.",
                 LinkedDriver.class.getPackageName(),
                 "java.sql.");
-    }
-
-    /** A repository of Spring Data is a proxy. */
-    @Override
-    public List<String> libraryPackages() {
-        return Stream.concat(
-                        clientPackages().stream(), Stream.of("org.springframework.aop.framework.JdkDynamicAopProxy"))
-                .toList();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.embeddedcluster.sql.internal.memory;
 
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

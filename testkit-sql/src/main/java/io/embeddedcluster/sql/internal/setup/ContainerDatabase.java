@@ -1,7 +1,7 @@
 package io.embeddedcluster.sql.internal.setup;
 
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.host.live.HostPort;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.sql.internal.setup;
 
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.explore.RunData;
+import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.sql.internal.engine.Login;
 import java.sql.SQLException;

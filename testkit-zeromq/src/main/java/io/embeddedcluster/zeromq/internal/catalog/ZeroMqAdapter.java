@@ -64,11 +64,11 @@ final class ZeroMqAdapter extends SystemAdapter {
 
     @Override
     public ClientCalls clientCalls() {
-        return new ClientCalls(Map.of(), Set.of(), Set.of("org.zeromq.ZMQ$Socket.recv"));
+        return new ClientCalls(List.of(), Set.of(), Set.of("org.zeromq.ZMQ$Socket.recv"));
     }
 
     @Override
-    public List<String> clientPackages() {
+    public List<String> libraryPackages() {
         return List.of("org.zeromq.", "zmq.");
     }
 

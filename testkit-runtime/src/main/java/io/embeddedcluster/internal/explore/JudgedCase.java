@@ -1,0 +1,27 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.report.Picture;
+import java.util.List;
+
+/**
+ * How one case has ended.
+ *
+ * @param failure the first line of the failure, or empty; for a find that is only a warning, its whole report
+ * @param notes differences from the runs without faults that the test has not noticed
+ * @param signature equal for two finds of one bug; empty for other results
+ * @param picture of the run that has this result
+ */
+record JudgedCase(Result result, String failure, List<String> notes, String signature, Picture picture) {
+    JudgedCase(Result result, String failure, List<String> notes, String signature) {
+        this(result, failure, notes, signature, Picture.NONE);
+    }
+
+    JudgedCase with(Picture other) {
+        return new JudgedCase(result, failure, notes, signature, other);
+    }
+
+    static JudgedCase of(Result result, String failure) {
+        return new JudgedCase(result, failure, List.of(), "");
+    }
+}

@@ -1,0 +1,124 @@
+package io.embeddedcluster.internal.explore.cause;
+
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.explore.trial.Causes;
+import io.embeddedcluster.internal.explore.trial.Coverage;
+import io.embeddedcluster.internal.explore.trial.Dismissal;
+import io.embeddedcluster.internal.explore.trial.FailedTest;
+import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.world.ClusterStateException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the report of a failure that the judge has confirmed. The world of the run must still be open.
+ *
+ * @param deaths of the threads of instances
+ * @param code that injects the faults in a plain test
+ * @param wasHeld whether the testkit has held the test
+ */
+public record Find(FailedTest failed, List<String> deaths, String code, boolean wasHeld) {
+
+    private static final int MOST_CHARS = 300;
+
+    /**
+     * Returns the failure of the test: the consequence, the fault and the cause in three lines, and code that repeats it.
+     *
+     * @param when the run that has raised the suspicion, and the time until the confirmation
+     */
+    public AssertionError report(Result result, String when) {
+        ToldFailure told = anomaly()
+                .map(ToldFailure::of)
+                .orElseGet(() -> ToldFailure.withoutReason(consequence(failed.exception())));
+        String times = result == Result.DEADLINE
+                ? "The test failed " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
+                        + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
+                : "";
+        CauseLine cause = new CauseLine(
+                failed, told.reason(), deaths.stream().map(Find::firstSentence).toList(), words(failed.exception()));
+        String lines = told.consequence() + ". " + times + "Found in " + when + place() + ".\nFault: "
+                + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
+                + cause.text() + ".";
+        AssertionError report = new AssertionError(
+                failed.times().log().withClientNames(lines) + "\n\n" + repetition(), failed.exception());
+        report.setStackTrace(failed.exception().getStackTrace());
+        return report;
+    }
+
+    private String repetition() {
+        String held = wasHeld ? "\nBefore the test waits for its result, add world.await().isAtRest();\n" : "";
+        return failed.times().hits().anyMatch(Hit::lastsLong)
+                ? code + held
+                        + "\nThe exploration has stopped the waits of the test during this fault. A plain test must wait for the time of the fault too.\n"
+                : code + held;
+    }
+
+    /** A summary has no stack trace. */
+    private String place() {
+        return Causes.of(failed.exception())
+                .flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .filter(frame -> failed.trial().isClassOfTest(frame.getClassName()))
+                .findFirst()
+                .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+    }
+
+    /** If the test has waited in vain, the effects that the application had without faults show which message is missing. */
+    private Optional<String> anomaly() {
+        if (failed.exception() instanceof CheckFailedError check) {
+            return story(check);
+        }
+        if (failed.ending() == RunRecord.Ending.CRASHED) {
+            return String.valueOf(failed.exception().getMessage()).lines().findFirst();
+        }
+        return failed.times().baselines().first().sources().entrySet().stream()
+                .filter(any -> failed.hasWaited())
+                .flatMap(
+                        source -> Coverage.of(failed.trial().world(), source.getKey(), source.getValue())
+                                .failure()
+                                .flatMap(Find::story)
+                                .stream())
+                .findFirst();
+    }
+
+    private static Optional<String> story(CheckFailedError check) {
+        return check.result().anomalies().stream()
+                .findFirst()
+                .flatMap(anomaly -> anomaly.story().lines().findFirst());
+    }
+
+    /** {@return the message of a failed assertion or wait; for another exception, also its type} */
+    private static String words(Throwable failure) {
+        boolean speaksForItself = failure instanceof AssertionError
+                || failure instanceof ClusterStateException
+                || failure instanceof Dismissal;
+        return (speaksForItself ? String.valueOf(failure.getMessage()) : failure.toString()).strip();
+    }
+
+    /** {@return a failure in one line} A library for waits wraps the last failed assertion in a text that begins with the name of a lambda. */
+    public static String consequence(Throwable exception) {
+        Throwable told = !(exception instanceof AssertionError) && exception.getCause() instanceof AssertionError wrong
+                ? wrong
+                : exception;
+        String line = (told instanceof AssertionError
+                        ? words(told)
+                        : words(told).lines().findFirst().orElse(""))
+                .replaceAll("\\s+", " ");
+        return shortened(line);
+    }
+
+    private static String firstSentence(String text) {
+        return shortened(text.split("\\.\\s|\\.$|\\R", 2)[0]);
+    }
+
+    /** An assertion about a long list names the missing elements at its end. */
+    private static String shortened(String line) {
+        return line.length() > MOST_CHARS
+                ? line.substring(0, MOST_CHARS / 2) + " … " + line.substring(line.length() - MOST_CHARS / 2)
+                : line;
+    }
+}

@@ -1,0 +1,209 @@
+package io.embeddedcluster.internal.explore.run;
+
+import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.plan.Baseline;
+import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.rest.Hold;
+import io.embeddedcluster.internal.store.SeenStores;
+import java.io.Serializable;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** How a run has ended. It is immutable, and a worker sends it to the test's JVM. */
+public final class Outcome implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    /** The kinds of ends. */
+    public enum Ending {
+        NOT_BEGUN,
+        PASSED,
+        FAILED,
+        /** The run has failed with a find, which the settings make a warning. */
+        WARNED,
+        /** The run has ended with the report of a find. */
+        REPORTED,
+        /** The test has failed outside of its method, for example in its setup, or because a node has thrown an exception. */
+        FAILED_OUTSIDE,
+        /** The setup of the test has failed after a fault. */
+        START_FAILED,
+        /** The worker has ended or hangs. */
+        LOST
+    }
+
+    /** The outcome of a run that has not taken place. */
+    public static final Outcome NOT_BEGUN = of(Ending.NOT_BEGUN, "");
+
+    /** The outcome of a run whose setup has failed after a fault. */
+    static final Outcome START_FAILED = of(Ending.START_FAILED, "");
+
+    private final Ending ending;
+    private final String text;
+
+    /** A {@link Baseline}, a {@link Hold} or a {@link RunReport}, if the run has a result. */
+    private final @Nullable Serializable result;
+
+    private final Picture page;
+    private final @Nullable AssertionError report;
+
+    private final SeenStores stores;
+    private final boolean hasCleanupFailed;
+
+    private Outcome(
+            Ending ending,
+            String text,
+            @Nullable Serializable result,
+            Picture page,
+            @Nullable AssertionError report,
+            SeenStores stores,
+            boolean hasCleanupFailed) {
+        this.ending = ending;
+        this.text = text;
+        this.result = result;
+        this.page = page;
+        this.report = report;
+        this.stores = stores;
+        this.hasCleanupFailed = hasCleanupFailed;
+    }
+
+    private static Outcome of(Ending ending, String text) {
+        return of(ending, text, null);
+    }
+
+    private static Outcome of(Ending ending, String text, @Nullable Serializable result) {
+        return new Outcome(ending, text, result, Picture.NONE, null, SeenStores.UNKNOWN, false);
+    }
+
+    static Outcome withoutResult(String text) {
+        return of(Ending.FAILED, text);
+    }
+
+    /** @param text of the failure, or empty */
+    static Outcome withFaults(RunReport runReport, String text) {
+        return of(runReport.record().hasPassed() ? Ending.PASSED : Ending.FAILED, text, runReport);
+    }
+
+    /**
+     * Returns the outcome of a run without faults.
+     *
+     * @param result null for a run that only has to pass
+     * @param page of the run; can be {@link Picture#NONE}
+     */
+    static Outcome passed(@Nullable Serializable result, Picture page) {
+        return of(Ending.PASSED, "", result).with(page);
+    }
+
+    /** {@return the outcome of a run in a worker whose test has failed outside of its method, or has not run} */
+    public static Outcome failedOutside(String reason) {
+        return of(Ending.FAILED_OUTSIDE, reason);
+    }
+
+    /** {@return the outcome of a run whose worker has ended or hangs} */
+    public static Outcome lost(String reason) {
+        return of(Ending.LOST, reason);
+    }
+
+    Outcome with(Picture picture) {
+        return new Outcome(ending, text, result, picture, report, stores, hasCleanupFailed);
+    }
+
+    /** {@return this outcome with further stores that the run has used} */
+    public Outcome with(SeenStores more) {
+        return new Outcome(ending, text, result, page, report, stores.plus(more), hasCleanupFailed);
+    }
+
+    /** {@return this outcome for a run whose test has failed after its method} */
+    public Outcome withFailedCleanup() {
+        return new Outcome(ending, text, result, page, report, stores, true);
+    }
+
+    Outcome asShown(boolean failsTest) {
+        return new Outcome(
+                failsTest ? Ending.REPORTED : Ending.WARNED, text, result, page, null, stores, hasCleanupFailed);
+    }
+
+    /** {@return this outcome with a failure that the user must see, because its worker cannot show it} */
+    public Outcome withReport(AssertionError failure) {
+        return new Outcome(ending, text, result, page, failure, stores, hasCleanupFailed);
+    }
+
+    /** {@return the kind of the end} */
+    public Ending ending() {
+        return ending;
+    }
+
+    /** {@return the first line of the failure, the whole report of a find, or an empty text} */
+    public String text() {
+        return text;
+    }
+
+    /** {@return whether the test method has begun} */
+    public boolean hasBegun() {
+        return ending != Ending.NOT_BEGUN;
+    }
+
+    /** {@return whether the setup of the test has failed after a fault} */
+    public boolean hasStartFailed() {
+        return ending == Ending.START_FAILED;
+    }
+
+    /** {@return whether the test and the checks have passed} */
+    public boolean hasPassed() {
+        return ending == Ending.PASSED;
+    }
+
+    /** {@return whether the run has ended with the report of a find} */
+    public boolean isReported() {
+        return ending == Ending.REPORTED;
+    }
+
+    /** {@return whether the JVM of this run can execute another run} A failure without a fault can come from what earlier runs have left there. */
+    public boolean leavesWorkerUsable(Run run) {
+        return run.hasFaults() ? ending != Ending.FAILED_OUTSIDE && ending != Ending.LOST : hasPassed();
+    }
+
+    /** {@return how a run has ended that has thrown nothing, in words} An instance can still have failed afterwards. */
+    public String wordsOfPassedRun() {
+        if (!hasPassed()) {
+            return Result.UNKNOWN.words() + ": " + text;
+        }
+        return runReport()
+                .map(seen -> Judge.of(seen.record(), false))
+                .orElse(Result.PASSED)
+                .words();
+    }
+
+    Optional<Hold> hold() {
+        return result instanceof Hold hold ? Optional.of(hold) : Optional.empty();
+    }
+
+    /** {@return the result of a run without faults} */
+    public Optional<Baseline> baseline() {
+        return result instanceof Baseline baseline ? Optional.of(baseline) : Optional.empty();
+    }
+
+    /** {@return the result of a run with faults} */
+    public Optional<RunReport> runReport() {
+        return result instanceof RunReport runReport ? Optional.of(runReport) : Optional.empty();
+    }
+
+    /** {@return the stores that the run has used} */
+    public SeenStores stores() {
+        return stores;
+    }
+
+    /** {@return whether the cleanup of the test has failed, or may not have run} */
+    boolean mayHaveLeftData() {
+        return hasCleanupFailed || ending == Ending.LOST || ending == Ending.FAILED_OUTSIDE;
+    }
+
+    /** {@return the picture of the run} */
+    public Picture page() {
+        return page;
+    }
+
+    /** {@return the failure that the user must see, if a worker has made it} */
+    public Optional<AssertionError> report() {
+        return Optional.ofNullable(report);
+    }
+}

@@ -1,0 +1,105 @@
+package io.embeddedcluster.internal.explore.run;
+
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.trial.Dismissal;
+import io.embeddedcluster.internal.explore.trial.Trial;
+import io.embeddedcluster.internal.moment.Progress;
+import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.rest.HeldTest;
+import io.embeddedcluster.internal.rest.Hold;
+import io.embeddedcluster.internal.rest.Rest;
+import io.embeddedcluster.internal.rest.TestWaits;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.parallel.Execution;
+
+/** A run without faults that holds the test as if a fault had come. A test that must see a state in between fails in this run. */
+public final class Rehearsal extends Run {
+
+    private static final long serialVersionUID = 1L;
+
+    private final Baselines baselines;
+    private final Duration leastRest;
+
+    /** Holds the test for the usual rest, but at least for this time. */
+    public Rehearsal(Baselines baselines, Duration leastRest) {
+        super(QuietRun.NAME + ", held until rest");
+        this.baselines = baselines;
+        this.leastRest = leastRest;
+    }
+
+    /** {@return the widest hold with which the test passes} The runner must skip time. */
+    public static Hold findHold(Runs runs, Runner runner, Baselines baselines) {
+        Hold hold = (baselines.second().hold().lastWait().isEmpty() ? baselines.first() : baselines.second()).hold();
+        for (; !hold.lastWait().isEmpty(); hold = hold.less()) {
+            Optional<Hold> borne = runs.execute(runner, new Rehearsal(baselines.with(hold), Duration.ZERO))
+                    .hold();
+            if (borne.isPresent()) {
+                return borne.get();
+            }
+        }
+        return hold;
+    }
+
+    @Override
+    public boolean hasFaults() {
+        return false;
+    }
+
+    @Override
+    public Duration limit() {
+        return QuietRun.LIMIT;
+    }
+
+    @Override
+    Execution prepare(Trial trial) {
+        JoinedWorld world = trial.world();
+        Progress progress = Progress.begin(world.moments(), baselines::isProgress);
+        Rest rest = new Rest(world.moments(), List.of(), progress);
+        HeldTest held = HeldTest.rehearsal(
+                rest, baselines.hold(), Collections.max(List.of(leastRest, Rest.usual(world.moments()))));
+        CoarseClock clock = new CoarseClock(rest::quiet, rest::quiet);
+        TestThread watchdog = new TestThread(
+                world.members().get(0).engine(),
+                () -> elapsed().minus(held.uncounted()).compareTo(limit()) > 0);
+        TestWaits waits = new TestWaits(world.moments(), held::after);
+        return new Execution() {
+            @Override
+            public JoinedWorld world() {
+                return world;
+            }
+
+            @Override
+            public void testHasEnded() {
+                waits.close();
+                watchdog.close();
+                clock.close();
+                progress.close();
+            }
+
+            @Override
+            public void finish(Optional<Throwable> failure) throws Throwable {
+                if (failure.isPresent()) {
+                    throw dismiss(failure.get());
+                }
+                end(Outcome.passed(held.learned(), Picture.NONE));
+            }
+        };
+    }
+
+    @Override
+    public Throwable afterFailedCleanup(Throwable failure) {
+        Dismissal dismissal = dismiss(failure);
+        end(outcome().withFailedCleanup());
+        return dismissal;
+    }
+
+    private Dismissal dismiss(Throwable failure) {
+        end(Outcome.withoutResult(QuietRun.inOneLine(failure)));
+        return new Dismissal(
+                "the test fails if the testkit holds it: " + outcome().text());
+    }
+}

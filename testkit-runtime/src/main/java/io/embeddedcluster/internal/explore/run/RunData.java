@@ -1,0 +1,97 @@
+package io.embeddedcluster.internal.explore.run;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Undoes each run in the databases that outlast it. Only a database of the test's own container is known here.
+ *
+ * <p>Threading: any thread but an event loop.
+ */
+public final class RunData {
+    private static final Set<Store> STORES = ConcurrentHashMap.newKeySet();
+    private static final InheritableThreadLocal<Map<Store, Runnable>> SAVED = new InheritableThreadLocal<>();
+    private static final Set<String> UNRESTORED = new ConcurrentSkipListSet<>();
+    private static final int MOST_NAMES = 10;
+
+    private static volatile boolean hasOtherLeftovers;
+
+    /** One database server. */
+    public interface Store {
+        /** {@return a function that brings the present data back} */
+        Runnable save();
+    }
+
+    private RunData() {}
+
+    /** {@return a function that removes the store} */
+    public static Runnable add(Store store) {
+        STORES.add(store);
+        return () -> STORES.remove(store);
+    }
+
+    /** Notes that a database in the memory of this JVM has outlasted its link. */
+    public static void noteLeftovers() {
+        hasOtherLeftovers = true;
+    }
+
+    /** Notes what a run has changed in a store for good, as in {@code table orders of sql-1}. */
+    public static void noteUnrestored(String name) {
+        UNRESTORED.add(name);
+    }
+
+    /** {@return the names that this JVM has noted since the last call} */
+    public static List<String> takeUnrestored() {
+        List<String> names = List.copyOf(UNRESTORED);
+        names.forEach(UNRESTORED::remove);
+        return names;
+    }
+
+    /** {@return a sentence with the names of this JVM and of its workers} */
+    public static Optional<String> remarkOnUnrestored(List<String> ofWorkers) {
+        List<String> names = Stream.concat(takeUnrestored().stream(), ofWorkers.stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("The testkit could not undo all that a run has changed, so later runs had other data: "
+                        + String.join("; ", names.subList(0, Math.min(names.size(), MOST_NAMES)))
+                        + (names.size() > MOST_NAMES ? "; and " + (names.size() - MOST_NAMES) + " more." : "."))
+                .filter(any -> !names.isEmpty());
+    }
+
+    /** {@return whether a run in this JVM can meet the data of earlier tests} */
+    public static boolean hasLeftovers() {
+        return hasOtherLeftovers || !STORES.isEmpty();
+    }
+
+    /** {@return whether this thread executes a run that will be undone} */
+    public static boolean isInRun() {
+        return SAVED.get() != null;
+    }
+
+    /** Saves the stores that have started during the present run. Call this method before a setup that each run repeats. */
+    public static void saveNewStores() {
+        Optional.ofNullable(SAVED.get())
+                .ifPresent(saved -> STORES.forEach(store -> saved.computeIfAbsent(store, Store::save)));
+    }
+
+    /** Executes a run, until its application has closed. No other test may run meanwhile. */
+    public static <T> T undoAfter(Supplier<T> run) {
+        Map<Store, Runnable> saved = new ConcurrentHashMap<>();
+        SAVED.set(saved);
+        try {
+            saveNewStores();
+            return run.get();
+        } finally {
+            SAVED.remove();
+            saved.keySet().retainAll(STORES);
+            saved.values().forEach(Runnable::run);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.embeddedcluster.internal.explore.run;
+
+import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.moment.LaterMoments;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The record of a run with faults, and what the search needs beside it.
+ *
+ * @param signature equal for two failures that show one bug; empty if the test has passed
+ * @param notes the dead threads and the differences, each as a part of a sentence
+ * @param time of the test on the clock of its JVM, without the time that its waits have not counted, unless the fault is long
+ * @param longestHold for which the thread of the test has stood still
+ * @param secondFaults the faults that a further case can add
+ */
+public record RunReport(
+        RunRecord record,
+        String signature,
+        List<String> notes,
+        Duration time,
+        Duration longestHold,
+        List<LaterMoments.SecondFault> secondFaults)
+        implements Serializable {}

@@ -1,0 +1,22 @@
+package io.embeddedcluster.internal.explore.run;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Gives each run of an exploration new clusters and a new execution of the test. Threading: the thread of the exploration. */
+@FunctionalInterface
+public interface Runner {
+
+    /**
+     * Begins a run. If the test's own JVM leaves out a run, the exploration ends.
+     *
+     * @param seed of the clusters; 0 for a random seed
+     * @return completes when the run has ended and its clusters are closed
+     */
+    CompletableFuture<Outcome> begin(Run run, long seed);
+
+    /** Begins runs whose test methods overlap as far as possible. */
+    default List<CompletableFuture<Outcome>> beginTogether(List<? extends Run> runs, long seed) {
+        return runs.stream().map(run -> begin(run, seed)).toList();
+    }
+}

@@ -1,0 +1,95 @@
+package io.embeddedcluster.internal.explore.run;
+
+import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.source.TestStack;
+import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Watches the thread of a test with faults. It notes when the test leaves each of its lines, because a test can close its application for a long time after
+ * its failure. It interrupts only a test that must not go on. Threading: any thread.
+ */
+final class TestThread implements AutoCloseable {
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+
+    /** The test gets this time to close its resources before the next interrupt. */
+    private static final Duration BETWEEN_INTERRUPTS = Duration.ofSeconds(5);
+
+    private final Thread test = Thread.currentThread();
+    private final Runnable stop;
+
+    /** When the test has left a line for the last time, as {@link System#nanoTime} has it. */
+    private final NavigableMap<Integer, Long> leftNanos = new TreeMap<>();
+
+    private OptionalInt line = OptionalInt.empty();
+    private OptionalLong interruptNanos = OptionalLong.empty();
+    private StackTraceElement[] place = {};
+    private boolean isClosed;
+
+    /** Watches the present thread. */
+    TestThread(Engine engine, BooleanSupplier mustEnd) {
+        stop = engine.repeat("watchdog", BETWEEN_LOOKS, () -> {
+            moveTo(lineOf(test.getStackTrace()));
+            if (mustEnd.getAsBoolean()) {
+                interrupt();
+            }
+        });
+    }
+
+    static OptionalInt lineOf(StackTraceElement[] stack) {
+        return TestStack.testMethod(stack).stream()
+                .mapToInt(StackTraceElement::getLineNumber)
+                .findFirst();
+    }
+
+    private synchronized void moveTo(OptionalInt next) {
+        if (!isClosed) {
+            line.ifPresent(last -> leftNanos.put(last, System.nanoTime()));
+            line = next;
+        }
+    }
+
+    /** {@return when the test has left the line of a failure, or the last line above it in which the test has waited; empty if this is not known} */
+    synchronized OptionalLong timeOf(Throwable failure) {
+        return lineOf(failure.getStackTrace()).stream()
+                .mapToObj(leftNanos::floorEntry)
+                .filter(Objects::nonNull)
+                .mapToLong(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    private synchronized void interrupt() {
+        if (!isClosed
+                && (interruptNanos.isEmpty()
+                        || System.nanoTime() - interruptNanos.getAsLong() > BETWEEN_INTERRUPTS.toNanos())) {
+            place = interruptNanos.isEmpty() ? test.getStackTrace() : place;
+            interruptNanos = OptionalLong.of(System.nanoTime());
+            test.interrupt();
+        }
+    }
+
+    /** {@return the stack of the test at the first interrupt; empty if the testkit has not interrupted it} */
+    synchronized Optional<StackTraceElement[]> interruptedAt() {
+        return interruptNanos.isEmpty() ? Optional.empty() : Optional.of(place);
+    }
+
+    /** Takes the interrupt back, so that the thread can close the clients and the clusters. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            moveTo(OptionalInt.empty());
+            isClosed = true;
+            if (interruptNanos.isPresent()) {
+                boolean unusedInterrupted = Thread.interrupted();
+            }
+        }
+        stop.run();
+    }
+}

@@ -1,0 +1,26 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.source.Caller;
+import java.io.Serializable;
+import java.util.Set;
+
+/**
+ * The calls that no fault may lose or double, because they are the test's own.
+ *
+ * @param inputs the {@linkplain Occurrence#general general} names of the topics, queues and exchanges through which messages reach the application
+ * @param hasApplication false if the test makes all calls, so that it is its own application
+ */
+public record OwnCalls(Set<String> inputs, boolean hasApplication) implements Serializable {
+
+    boolean have(Occurrence call) {
+        return !call.isReceipt() && ((call.caller() == Caller.TEST && hasApplication) || haveAsInput(call));
+    }
+
+    /** {@return whether the test may have sent this message, and the application receives it} */
+    boolean haveAsInput(Occurrence call) {
+        return call.role() == RequestRole.SENDS
+                && call.mayBeOfTest()
+                && call.subjects().stream().anyMatch(subject -> inputs.contains(Occurrence.general(subject.name())));
+    }
+}

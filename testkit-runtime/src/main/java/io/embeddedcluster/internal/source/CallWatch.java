@@ -1,0 +1,145 @@
+package io.embeddedcluster.internal.source;
+
+import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
+import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
+import io.embeddedcluster.internal.worker.SkippedTime;
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * Lets the agent show the calls of clients, and writes their callers into {@link CallNotes}. Without the agent, the notes stay empty.
+ *
+ * <p>Threading: any thread, in the middle of a call of any client. So no exception may leave a hook.
+ */
+public final class CallWatch implements AutoCloseable {
+
+    private static final String SOCKET_WRITE = "sun.nio.ch.NioSocketImpl.write";
+    private static final Pattern LOCAL_PORT = Pattern.compile("localport=(\\d+)");
+
+    private static final ClassValue<Map<String, Optional<Method>>> GETTERS = new ClassValue<>() {
+        @Override
+        protected Map<String, Optional<Method>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
+    private final CallNotes notes = new CallNotes();
+    private final Set<Thread> receivers = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final Map<ClientCalls, Runnable> removals = new ConcurrentHashMap<>();
+    private final Runnable removalOfSockets;
+    private volatile TestCode code;
+
+    /** Begins to watch the blocking sockets. */
+    public CallWatch(TestCode code) {
+        this.code = code;
+        removalOfSockets = SkippedTime.watchCalls(
+                Set.of(SOCKET_WRITE),
+                (method, objects) -> LOCAL_PORT
+                        .matcher(objects.get(0).toString())
+                        .results()
+                        .forEach(port -> notes.write(port.group(1), callerOf(stack()))));
+    }
+
+    /** {@return the notes so far} */
+    public CallNotes notes() {
+        return notes;
+    }
+
+    /** {@return the code that decides whose call it is} */
+    public TestCode code() {
+        return code;
+    }
+
+    /** Decides by this code from now on. */
+    public void use(TestCode other) {
+        code = other;
+    }
+
+    /** Watches the clients of one more system. */
+    public void add(ClientCalls clients) {
+        Map<String, Call> calls = clients.calls().stream()
+                .filter(call -> call.kind() != Kind.PREPARING)
+                .collect(Collectors.toMap(Call::method, call -> call));
+        Set<String> methods = new HashSet<>(calls.keySet());
+        methods.addAll(clients.receipts());
+        removals.computeIfAbsent(
+                clients,
+                first -> SkippedTime.watchCalls(methods, (method, objects) -> {
+                    Optional.ofNullable(calls.get(method)).ifPresent(call -> note(call, objects));
+                    if (clients.receipts().contains(method)) {
+                        receivers.add(Thread.currentThread());
+                    }
+                }));
+    }
+
+    private void note(Call call, List<Object> objects) {
+        Set<String> names = names(call, objects);
+        if (names.isEmpty()) {
+            return;
+        }
+        if (!call.api().isEmpty()) {
+            names.add(call.api());
+        }
+        if (call.kind() == Kind.RESULT) {
+            notes.close(names);
+            return;
+        }
+        List<StackTraceElement> stack = stack();
+        // One overload can call another.
+        if (stack.stream()
+                        .map(TestStack::methodOf)
+                        .filter(call.method()::equals)
+                        .count()
+                == 1) {
+            notes.open(names, call.kind(), callerOf(stack));
+        }
+    }
+
+    private static List<StackTraceElement> stack() {
+        return List.of(Thread.currentThread().getStackTrace());
+    }
+
+    private Caller callerOf(List<StackTraceElement> stack) {
+        return code.callerOf(stack, receivers.contains(Thread.currentThread()));
+    }
+
+    private static Set<String> names(Call call, List<Object> objects) {
+        return Stream.concat(
+                        objects.stream().filter(String.class::isInstance).limit(call.textCount()),
+                        call.getters().stream()
+                                .flatMap(getter -> objects.stream().flatMap(object -> read(getter, object))))
+                .map(Object::toString)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Stream<Object> read(String getter, Object object) {
+        try {
+            return GETTERS
+                    .get(object.getClass())
+                    .computeIfAbsent(getter, name -> ReflectionSupport.findMethod(object.getClass(), name))
+                    .map(method -> ReflectionSupport.invokeMethod(method, object))
+                    .stream();
+        } catch (RuntimeException | LinkageError unreadable) {
+            return Stream.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        removalOfSockets.run();
+        removals.values().forEach(Runnable::run);
+    }
+}
