@@ -47,7 +47,13 @@ final class ArtemisServer extends ActiveMQServerImpl {
         Consumer<MessageReference> add = reference -> byId.computeIfAbsent(
                 reference.getMessageID(), id -> ArtemisMessages.read(reference.getMessage(), queue));
         Runnable addHeld = () -> {
-            queue.getDeliveringMessages().values().forEach(held -> held.forEach(add));
+            for (var consumer : queue.getConsumers()) {
+                // During an acknowledgement, which has this lock, neither the consumer nor the transaction lists the
+                // message.
+                synchronized (consumer) {
+                    consumer.getDeliveringMessages().forEach(add);
+                }
+            }
             steps.inTransactions(queue).forEach(add);
         };
         // A message can move meanwhile: from the schedule or a consumer into the queue, and from there to a consumer.
