@@ -2,7 +2,7 @@ package io.embeddedcluster.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ManagementFactory;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -137,10 +137,7 @@ class ExploredLatenessTest {
         void test() {
             pause = () -> {};
             long count = call(client -> client.incr("count"));
-            if (ManagementFactory.getRuntimeMXBean()
-                    .getInputArguments()
-                    .toString()
-                    .contains("-Xbootclasspath/a:")) {
+            if (SkippedTime.isOn()) {
                 assertThat(count).isOne();
             }
         }

@@ -142,7 +142,9 @@ class ForeignDatabaseTest {
             assertThat(build.summary())
                     .contains("does not restore: the database "
                             + database + ", the server " + redis.addresses()
-                            + ", the file " + folder.resolve("notes.mv.db") + ".\n");
+                            + ", the file " + folder.resolve("notes.mv.db") + ".\n")
+                    .as("the container does not cost the other database its faults")
+                    .contains("\nUPDATE stock");
         } finally {
             BesideContainerTestCase.CONTAINER.stop();
         }

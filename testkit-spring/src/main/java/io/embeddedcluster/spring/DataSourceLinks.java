@@ -3,6 +3,8 @@ package io.embeddedcluster.spring;
 import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.host.live.HostPort;
+import io.embeddedcluster.internal.host.live.OwnPorts;
 import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -69,7 +71,7 @@ final class DataSourceLinks implements BeanPostProcessor {
         boolean startsContainer = url.startsWith(OF_TESTCONTAINERS);
         if (url.isEmpty() || hasLink(url)) {
             return bean;
-        } else if (startsContainer || (!isInMemory && !ContainerDatabase.all().isEmpty())) {
+        } else if (startsContainer || (!isInMemory && mayLeadToContainer(url))) {
             if (startsContainer) {
                 keepContainer(settings, beanName);
             }
@@ -107,6 +109,16 @@ final class DataSourceLinks implements BeanPostProcessor {
                             beanName,
                             refusal);
         }
+    }
+
+    /** The container of an earlier test can still run, and must not cost a local server its link. */
+    private static boolean mayLeadToContainer(String url) {
+        return !ContainerDatabase.all().isEmpty()
+                && server(url)
+                        .filter(DatabaseUrl::isLocal)
+                        .filter(local -> ContainerDatabase.behind(local).isEmpty()
+                                && !OwnPorts.have(HostPort.portOf(local.address())))
+                        .isEmpty();
     }
 
     private static Optional<DatabaseUrl> server(String url) {

@@ -8,6 +8,7 @@ import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
@@ -169,10 +170,7 @@ class CalibrationTest {
     static class PunctualTestCase extends Cart {
         @BeforeEach
         void compareClocks() throws InterruptedException {
-            if (ManagementFactory.getRuntimeMXBean()
-                    .getInputArguments()
-                    .toString()
-                    .contains("-Xbootclasspath/a:")) {
+            if (SkippedTime.isOn()) {
                 Thread.sleep(Duration.ofMinutes(10).toMillis());
             }
             RuntimeMXBean jvm = ManagementFactory.getRuntimeMXBean();

@@ -67,7 +67,8 @@ public final class ContainerDatabase implements AutoCloseable {
         return List.copyOf(BY_NAME.values());
     }
 
-    static Optional<ContainerDatabase> behind(DatabaseUrl url) {
+    /** {@return the database of the container to which a URL leads} */
+    public static Optional<ContainerDatabase> behind(DatabaseUrl url) {
         return all().stream().filter(each -> url.leadsTo(each.published)).findFirst();
     }
 
