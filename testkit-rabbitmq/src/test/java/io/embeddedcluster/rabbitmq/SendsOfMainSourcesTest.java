@@ -132,7 +132,8 @@ class SendsOfMainSourcesTest {
         "shop.CallsService shop.Shop, TEST",
         "shop.Orders shop.CallsService, TEST",
         "shop.PlaysTheBank, TEST",
-        "java.lang.Thread, UNKNOWN"
+        "java.lang.Thread, UNKNOWN",
+        "reactor.core.publisher.Mono shop.CallsService, UNKNOWN"
     })
     void innermostClassOfTheProjectDecides(String classes, Caller caller) throws Exception {
         List<StackTraceElement> stack = Stream.of(("com.rabbitmq.client.Channel " + classes).split(" ", -1))

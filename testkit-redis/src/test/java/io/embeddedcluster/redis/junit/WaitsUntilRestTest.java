@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import kotlin.coroutines.EmptyCoroutineContext;
 import kotlinx.coroutines.BuildersKt;
+import kotlinx.coroutines.CoroutineScopeKt;
 import kotlinx.coroutines.TimeoutKt;
 import kotlinx.coroutines.future.FutureKt;
 import org.awaitility.Awaitility;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 import redis.clients.jedis.Jedis;
@@ -251,6 +253,34 @@ class WaitsUntilRestTest {
             });
             Awaitility.await().until(() -> state.equals("busy"));
             Awaitility.await().until(() -> state.equals("done"));
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("comparison")
+    @ValueSource(strings = {"skipped", "real"})
+    void coroutineThatNeverSuspendsStillGetsItsTimeout(String time) {
+        assertThat(summary(
+                        run(BusyCoroutineTestCase.class, ONLY_LOST_REQUESTS, "embeddedcluster.explore.time=" + time)))
+                .contains("passed: lose-request [1]")
+                .doesNotContain("the test fails");
+    }
+
+    static class BusyCoroutineTestCase extends Shop {
+        @ExploreTest
+        void test(RedisCluster redis) throws InterruptedException {
+            BuildersKt.<String>runBlocking(
+                    EmptyCoroutineContext.INSTANCE,
+                    (outer, afterBlock) -> TimeoutKt.<String>withTimeoutOrNull(
+                            100,
+                            (inner, afterWait) -> {
+                                while (CoroutineScopeKt.isActive(inner)) {
+                                    Thread.onSpinWait();
+                                }
+                                return "late";
+                            },
+                            afterBlock));
+            Explorations.retrying(redis, client -> client.sadd("cart", "coat"));
         }
     }
 }

@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.explore.trial.Dismissal;
 import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.moment.ArmedFault;
-import io.embeddedcluster.internal.moment.Callers;
+import io.embeddedcluster.internal.moment.RequestCallers;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
@@ -70,7 +70,7 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
             TestCode code = TestCode.of(context.getRequiredTestClass())
                     .withBeans(hosted.map(HostedApplication::classNames).orElse(Set.of()));
             world().moments()
-                    .use(new Callers(
+                    .use(new RequestCallers(
                             Optional.of(SetUp.callWatch(code)),
                             hosted.map(HostedApplication::sourcesOfTest).orElse(Set.of())));
             action.run();

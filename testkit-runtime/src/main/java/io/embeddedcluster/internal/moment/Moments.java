@@ -79,7 +79,7 @@ public final class Moments implements AutoCloseable {
     private Optional<Runnable> effectWatch = Optional.empty();
     private volatile Optional<HostedApplication> killableContext = Optional.empty();
     private volatile boolean hasLookedForContext;
-    private volatile Callers callers = new Callers(Optional.empty(), Set.of());
+    private volatile RequestCallers callers = new RequestCallers(Optional.empty(), Set.of());
 
     /** @param members of the world; the first member keeps the effects */
     public Moments(Supplier<List<ClusterParts>> members) {
@@ -107,12 +107,12 @@ public final class Moments implements AutoCloseable {
     }
 
     /** Lets these callers say from now on whose call each request is. */
-    public void use(Callers next) {
+    public void use(RequestCallers next) {
         callers = next;
         members().forEach(next::watch);
     }
 
-    Callers callers() {
+    RequestCallers callers() {
         return callers;
     }
 

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Takes over the timeouts of a test in Kotlin's {@code runBlocking}. Kotlin would end them on a thread of its own, even while the testkit holds the test.
  * This class does not link to Kotlin.
  *
- * <p>Threading: the thread of the test.
+ * <p>Threading: the thread of the test, and a timer that wakes it.
  */
 final class CoroutineTimeouts implements AutoCloseable {
 
@@ -25,10 +27,15 @@ final class CoroutineTimeouts implements AutoCloseable {
     private static final Duration NEVER = Duration.ofDays(1);
     private static final Duration BETWEEN_WAKES = Duration.ofMillis(50);
 
+    /** A block that never suspends gets its timeout after so many wakes. */
+    private static final int MOST_WAKES = 20;
+
+    private final AtomicInteger wakeCount = new AtomicInteger();
     private final Thread test = Thread.currentThread();
     private final Engine engine;
     private final Map<Runnable, Long> deadlineNanos = new ConcurrentHashMap<>();
     private Optional<Runnable> endOfWakes = Optional.empty();
+    private volatile boolean isHeld;
 
     CoroutineTimeouts(Engine engine) {
         this.engine = engine;
@@ -47,11 +54,28 @@ final class CoroutineTimeouts implements AutoCloseable {
         } catch (ReflectiveOperationException unknownVersion) {
             return;
         }
-        endOfWakes = endOfWakes.or(() -> Optional.of(engine.repeat("timeouts of coroutines", BETWEEN_WAKES, () -> {
-            if (!due().isEmpty()) {
-                LockSupport.unpark(test);
+        endOfWakes =
+                endOfWakes.or(() -> Optional.of(engine.repeat("timeouts of coroutines", BETWEEN_WAKES, this::wake)));
+    }
+
+    private void wake() {
+        if (!isHeld && !due().isEmpty()) {
+            if (wakeCount.incrementAndGet() > MOST_WAKES) {
+                fire();
             }
-        })));
+            LockSupport.unpark(test);
+        }
+    }
+
+    /** @param prolongs gets whether a timeout is due, and can hold the thread */
+    void afterWait(Predicate<Boolean> prolongs) {
+        isHeld = true;
+        boolean isDue = isDue();
+        if (!prolongs.test(isDue) && isDue) {
+            fire();
+        }
+        wakeCount.set(0);
+        isHeld = false;
     }
 
     private List<Runnable> due() {
@@ -63,7 +87,7 @@ final class CoroutineTimeouts implements AutoCloseable {
     }
 
     /** {@return whether the time of a timeout is over, although its block has not ended} */
-    boolean isDue() {
+    private boolean isDue() {
         deadlineNanos
                 .keySet()
                 .removeIf(task -> ReflectionSupport.findMethod(task.getClass(), "getHeap")
@@ -73,7 +97,7 @@ final class CoroutineTimeouts implements AutoCloseable {
     }
 
     /** Lets the due timeouts end their blocks. */
-    void fire() {
+    private void fire() {
         for (Runnable task : due()) {
             deadlineNanos.remove(task);
             task.run();

@@ -61,7 +61,7 @@ public final class TestWaits implements AutoCloseable {
                 (method, arguments) -> beforePoll());
         this.timeouts = new CoroutineTimeouts(moments.members().get(0).engine());
         this.endOfTimeouts = SkippedTime.watchCalls(Set.of(CoroutineTimeouts.SCHEDULE), (method, objects) -> {
-            if (Thread.currentThread().equals(test) && isInRunBlocking(stack())) {
+            if (SkippedTime.isOn() && Thread.currentThread().equals(test) && isInRunBlocking(stack())) {
                 objects.forEach(timeouts::takeOver);
             }
         });
@@ -73,10 +73,8 @@ public final class TestWaits implements AutoCloseable {
         boolean hasTimedOut = SkippedTime.hasTimedOut();
         List<StackTraceElement> stack = stack();
         if (innermost(stack).equals(RUN_BLOCKING) && isInRunBlocking(stack)) {
-            boolean isDue = timeouts.isDue();
-            if (ask(stack, TestWait.Kind.SIGNAL, beginNanos, isDue).isZero() && isDue) {
-                timeouts.fire();
-            }
+            timeouts.afterWait(isDue ->
+                    !ask(stack, TestWait.Kind.SIGNAL, beginNanos, isDue).isZero());
         } else {
             kindOf(stack, this::isOfTest).ifPresent(kind -> show(stack, kind, beginNanos, hasTimedOut));
         }

@@ -77,14 +77,17 @@ public final class CallWatch implements AutoCloseable {
         removals.computeIfAbsent(
                 clients,
                 first -> SkippedTime.watchCalls(methods, (method, objects) -> {
-                    Optional.ofNullable(calls.get(method)).ifPresent(call -> note(call, objects));
+                    Optional.ofNullable(calls.get(method))
+                            .ifPresent(
+                                    call -> note(call, objects, clients.polls().contains(method)));
                     if (clients.receipts().contains(method)) {
                         receivers.add(Thread.currentThread());
                     }
                 }));
     }
 
-    private void note(Call call, List<Object> objects) {
+    /** @param isPoll whether the call asks for messages, as the listeners of the test do too */
+    private void note(Call call, List<Object> objects, boolean isPoll) {
         Set<String> names = names(call, objects);
         if (names.isEmpty()) {
             return;
@@ -103,7 +106,7 @@ public final class CallWatch implements AutoCloseable {
                         .filter(call.method()::equals)
                         .count()
                 == 1) {
-            notes.open(names, call.kind(), callerOf(stack));
+            notes.open(names, call.kind(), isPoll ? code.callerOf(stack, false) : callerOf(stack));
         }
     }
 

@@ -19,6 +19,10 @@ public final class TestCode {
     private static final int MOST_CLASSES = 500;
     private static final Pattern OUTERMOST_CLASS = Pattern.compile("\\[class:([^]]+)]");
     private static final Pattern WITHOUT_NAME = Pattern.compile("\\$\\d.*");
+
+    /** A test that subscribes to a stream of the application makes the application's calls on its own stack. */
+    private static final List<String> REACTIVE = List.of("reactor.core.", "io.reactivex.", "io.smallrye.mutiny.");
+
     private static final ClassValue<TestCode> OF_CLASS = new ClassValue<>() {
         @Override
         protected TestCode computeValue(Class<?> test) {
@@ -99,6 +103,9 @@ public final class TestCode {
         if (isOfMainSources(name) || beans.contains(name)) {
             return Caller.APPLICATION;
         }
+        if (callsLibrary(stack, frame -> TestStack.isIn(REACTIVE, frame)) && !name.isEmpty()) {
+            return Caller.UNKNOWN;
+        }
         boolean isTestClass = classesOfTest.contains(WITHOUT_NAME.matcher(name).replaceFirst(""));
         if (!name.isEmpty() && (hasMainSources || TestStack.isOfTest(stack))) {
             return hasMainSources || isTestClass ? Caller.TEST : Caller.MAYBE_TEST;
@@ -108,10 +115,13 @@ public final class TestCode {
 
     /** {@return whether the test itself calls a library with a frame of this kind} */
     public boolean isOwnCall(List<StackTraceElement> stack, Predicate<StackTraceElement> isCalled) {
+        return callsLibrary(stack, isCalled) && callerOf(stack, false) == Caller.TEST;
+    }
+
+    private boolean callsLibrary(List<StackTraceElement> stack, Predicate<StackTraceElement> isCalled) {
         return stack.stream()
-                        .takeWhile(frame -> originOf(frame.getClassName()) == Origin.LIBRARY)
-                        .anyMatch(isCalled)
-                && callerOf(stack, false) == Caller.TEST;
+                .takeWhile(frame -> originOf(frame.getClassName()) == Origin.LIBRARY)
+                .anyMatch(isCalled);
     }
 
     private boolean namesMainSources() {

@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.explore.run;
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.moment.ArmedFault;
-import io.embeddedcluster.internal.moment.Callers;
+import io.embeddedcluster.internal.moment.RequestCallers;
 import io.embeddedcluster.internal.source.CallWatch;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -75,7 +75,7 @@ public final class SetUp {
                 .filter(run -> !run.outcome().hasBegun())
                 .ifPresent(run -> {
                     JoinedWorld early = world.get();
-                    early.moments().use(new Callers(calls, Set.of()));
+                    early.moments().use(new RequestCallers(calls, Set.of()));
                     run.beginSetUp(place, early);
                 });
     }

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  *
  * <p>Threading: created on the thread of the test; then any thread.
  */
-public final class Callers {
+public final class RequestCallers {
 
     /** Each look stops the thread of the test for a moment. */
     private static final int MOST_LOOKS = 1_000;
@@ -38,11 +38,11 @@ public final class Callers {
     private final Optional<CallWatch> watch;
     private final Set<String> sourcesOfTest;
     private final TestStack test = new TestStack();
-    private final Map<EdgeRequest, Caller> unanswered = new IdentityHashMap<>();
+    private final IdentityHashMap<EdgeRequest, Caller> unanswered = new IdentityHashMap<>();
     private final Map<String, Caller> lastByPeer = new HashMap<>();
     private final Set<String> clientsOfTest = new HashSet<>();
     private final Set<String> sendingApis = new HashSet<>();
-    private final Set<String> lookedAtSources = new HashSet<>();
+
     private boolean hasReceipt;
     private boolean hasGuessedSend;
     private int lookCount;
@@ -53,9 +53,9 @@ public final class Callers {
      * @param watch empty for a command
      * @param sourcesOfTest the topics and queues that a framework reads only for listeners of the test
      */
-    public Callers(Optional<CallWatch> watch, Set<String> sourcesOfTest) {
+    public RequestCallers(Optional<CallWatch> watch, Set<String> sourcesOfTest) {
         this.watch = watch;
-        this.sourcesOfTest = sourcesOfTest;
+        this.sourcesOfTest = new HashSet<>(sourcesOfTest);
     }
 
     Optional<TestCode> code() {
@@ -91,13 +91,7 @@ public final class Callers {
         return switch (call.role()) {
             case SENDS -> ofSend(call, noted);
             case READS, WRITES -> mayBeWork(call) ? Caller.UNKNOWN : noted.orElseGet(() -> look(call));
-            case RECEIVES, DELIVERS ->
-                call.subjects().stream()
-                                .map(RequestSubject::name)
-                                .anyMatch(name -> sourcesOfTest.contains(name) || lookedAtSources.contains(name))
-                        ? Caller.TEST
-                        : noted.map(known -> known == Caller.MAYBE_TEST ? Caller.UNKNOWN : known)
-                                .orElseGet(() -> lookAtReader(call));
+            case RECEIVES, DELIVERS -> ofReceipt(call, noted);
             default -> Caller.UNKNOWN;
         };
     }
@@ -122,16 +116,25 @@ public final class Callers {
     private Caller ofSend(Occurrence send, Optional<Caller> noted) {
         sendingApis.add(send.request().api());
         Caller caller = noted.orElseGet(() -> look(send));
-        if (caller == Caller.UNKNOWN
-                ? hasReceipt
-                        && !clientsOfTest.contains(send.client())
-                        && !send.member().isOfInjectedClient(send.request())
-                : caller == Caller.APPLICATION) {
+        boolean hasClientOfTest = !hasReceipt
+                || clientsOfTest.contains(send.client())
+                || send.member().isOfInjectedClient(send.request());
+        if (caller == Caller.APPLICATION || (caller == Caller.UNKNOWN && !hasClientOfTest)) {
             return caller;
         }
         clientsOfTest.add(send.client());
         hasGuessedSend |= noted.isEmpty() || caller == Caller.UNKNOWN;
         return caller == Caller.TEST && hasMainSources() ? Caller.TEST : Caller.MAYBE_TEST;
+    }
+
+    private Caller ofReceipt(Occurrence receipt, Optional<Caller> noted) {
+        boolean isReadForTest =
+                receipt.subjects().stream().map(RequestSubject::name).anyMatch(sourcesOfTest::contains);
+        if (isReadForTest && !noted.equals(Optional.of(Caller.APPLICATION))) {
+            return Caller.TEST;
+        }
+        return noted.map(known -> known == Caller.MAYBE_TEST ? Caller.UNKNOWN : known)
+                .orElseGet(() -> lookAtReader(receipt));
     }
 
     /** The test can wait in its own poll while the application gets a message. */
@@ -149,7 +152,7 @@ public final class Callers {
             return;
         }
         if (request.role() == RequestRole.SUBSCRIBES && isTestInCall(request, EdgeRequest.MESSAGE)) {
-            request.subjects().forEach(subject -> lookedAtSources.add(subject.name()));
+            request.subjects().forEach(subject -> sourcesOfTest.add(subject.name()));
         } else if (hasReceipt && isTestInCall(request, request.request().api())) {
             clientsOfTest.add(request.client());
         }
