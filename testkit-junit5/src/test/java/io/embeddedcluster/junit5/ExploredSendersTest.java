@@ -253,7 +253,7 @@ class ExploredSendersTest {
             try (SharedProducerSaga saga = new SharedProducerSaga(
                     shared, consumer, () -> shared.send(new ProducerRecord<>("refunds", "a scarf")))) {
                 saga.send("orders");
-                saga.await(world, "refunds");
+                world.await().until("the refund has come", () -> saga.hasReceived("refunds"));
             }
         }
     }

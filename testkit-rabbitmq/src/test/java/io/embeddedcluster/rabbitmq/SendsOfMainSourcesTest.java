@@ -76,7 +76,7 @@ class SendsOfMainSourcesTest {
                 java.util.concurrent.CompletableFuture<Delivery> seen = new java.util.concurrent.CompletableFuture<>();
                 @org.junit.jupiter.api.BeforeEach
                 void listen(Channel reader) throws Exception { reader.basicConsume("orders", true, (tag, order) -> seen.complete(order), tag -> {}); }
-                @io.embeddedcluster.world.junit.ExploreTest(seconds = 1)
+                @io.embeddedcluster.world.junit.ExploreTest(seconds = 1, except = "time-out")
                 void test(Channel channel) throws Exception {
                     Shop.publish(channel);
                     seen.get(15, java.util.concurrent.TimeUnit.SECONDS);

@@ -71,6 +71,11 @@ final class SpringApplication extends HostedApplication {
     }
 
     @Override
+    public boolean hasOwnSources() {
+        return ofTests().have(test.getTestClass());
+    }
+
+    @Override
     public Set<String> sourcesOfTest() {
         ListenerContainers containers = containers();
         List<String> ofApplication = containers.ofApplication().stream()

@@ -55,8 +55,12 @@ public abstract class SharedClientSaga {
         await(world, "refunds");
     }
 
-    /** Waits until the service has received a message from this destination. */
-    public final void await(World world, String destination) {
-        world.await().until(destination + " has a message", () -> received.contains(destination));
+    private void await(World world, String destination) {
+        world.await().until(destination + " has a message", () -> hasReceived(destination));
+    }
+
+    /** {@return whether the service has received a message from this destination} */
+    public final boolean hasReceived(String destination) {
+        return received.contains(destination);
     }
 }

@@ -46,6 +46,9 @@ public abstract class HostedApplication {
     /** {@return the names of the classes of the application's own objects} They can come from the test sources. */
     public abstract Set<String> classNames();
 
+    /** {@return whether the application comes from other sources than the test} */
+    public abstract boolean hasOwnSources();
+
     /** {@return the topics and queues that only listeners of the test read} */
     public abstract Set<String> sourcesOfTest();
 

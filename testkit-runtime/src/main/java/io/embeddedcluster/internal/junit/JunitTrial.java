@@ -67,11 +67,10 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
     public void whenWorldRuns(Runnable action) {
         Runnable withCallers = () -> {
             Optional<HostedApplication> hosted = HostedApplication.ofThisThread();
-            TestCode code = TestCode.of(context.getRequiredTestClass())
-                    .withBeans(hosted.map(HostedApplication::classNames).orElse(Set.of()));
+            TestCode code = TestCode.of(context.getRequiredTestClass());
             world().moments()
                     .use(new RequestCallers(
-                            Optional.of(SetUp.callWatch(code)),
+                            Optional.of(SetUp.callWatch(hosted.map(code::with).orElse(code))),
                             hosted.map(HostedApplication::sourcesOfTest).orElse(Set.of())));
             action.run();
         };

@@ -142,6 +142,16 @@ public record MomentCounts(
                 .anyMatch(count -> count.isOfApplication() && count.widestName().equals(widestName));
     }
 
+    /** {@return whether a moment or one of its faults has this text in its name, also if the moment is the test's own} */
+    public boolean mentions(String part) {
+        return Stream.of(bySubject, ofAnyClient, wide)
+                .flatMap(counts -> counts.values().stream())
+                .map(Count::moment)
+                .anyMatch(moment -> MomentNames.contains(moment.name(), part)
+                        || moment.faultTypes().stream()
+                                .anyMatch(fault -> fault.name().contains(part)));
+    }
+
     /** {@return whether this run has a moment whose name has no client id} */
     public boolean has(String name) {
         return ofAnyClient.containsKey(name) || widest.containsKey(name);

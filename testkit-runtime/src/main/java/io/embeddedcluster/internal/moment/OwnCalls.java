@@ -9,12 +9,14 @@ import java.util.Set;
  * The calls that no fault may lose or double, because they are the test's own.
  *
  * @param inputs the {@linkplain Occurrence#general general} names of the topics, queues and exchanges through which messages reach the application
- * @param hasApplication false if the test makes all calls, so that it is its own application
+ * @param hasApplication false if the test makes all calls, so that its reads and writes stand for an application
  */
 public record OwnCalls(Set<String> inputs, boolean hasApplication) implements Serializable {
 
     boolean have(Occurrence call) {
-        return !call.isReceipt() && ((call.caller() == Caller.TEST && hasApplication) || haveAsInput(call));
+        return !call.isReceipt()
+                && ((call.caller() == Caller.TEST && (hasApplication || call.role() == RequestRole.SENDS))
+                        || haveAsInput(call));
     }
 
     /** {@return whether the test may have sent this message, and the application receives it} */

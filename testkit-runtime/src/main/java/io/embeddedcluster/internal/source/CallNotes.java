@@ -68,8 +68,14 @@ public final class CallNotes {
         }
     }
 
+    /** A result does not name its client. */
     synchronized void close(Set<String> names) {
-        Optional.ofNullable(byNames.get(names)).ifPresent(Note::close);
+        byNames.entrySet().stream()
+                .filter(note -> note.getKey().containsAll(names))
+                .map(Map.Entry::getValue)
+                .max(Comparator.comparingInt((Note note) -> note.ofOthersCount)
+                        .thenComparingInt(note -> note.ofTestCount))
+                .ifPresent(Note::close);
     }
 
     /** A thread writes to the blocking socket with this local port. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.source;
 
+import io.embeddedcluster.internal.application.HostedApplication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,12 +48,13 @@ public final class TestCode {
         this.hasMainSources = namesMainSources();
     }
 
-    private TestCode(TestCode code, Set<String> beans) {
+    private TestCode(TestCode code, Set<String> beans, boolean hasOwnSources) {
         this.test = code.test;
         this.classesOfTest = code.classesOfTest;
         this.origins = code.origins;
         this.beans = beans;
-        this.hasMainSources = code.hasMainSources || beans.stream().anyMatch(code::isOfMainSources);
+        this.hasMainSources =
+                code.hasMainSources || hasOwnSources || beans.stream().anyMatch(code::isOfMainSources);
     }
 
     /** {@return the outermost class of the test with this id of JUnit} */
@@ -69,9 +71,9 @@ public final class TestCode {
         return OF_CLASS.get(test);
     }
 
-    /** {@return the same code, where the classes with these names are the beans of the application} */
-    public TestCode withBeans(Set<String> names) {
-        return new TestCode(this, names);
+    /** {@return the same code, with what a framework knows of the application} */
+    public TestCode with(HostedApplication application) {
+        return new TestCode(this, application.classNames(), application.hasOwnSources());
     }
 
     /** {@return whether the class with this name comes from the main sources of the project} */

@@ -18,7 +18,12 @@ class CallNotesTest {
 
     private Optional<Caller> take(String api, String queue) {
         return notes.take(new EdgeRequest(
-                api, "client 127.0.0.1:4711", "", 0, new TreeSet<>(Set.of(new RequestSubject("queue", queue))), false));
+                api,
+                "client 127.0.0.1:4711",
+                "shop",
+                0,
+                new TreeSet<>(Set.of(new RequestSubject("queue", queue))),
+                false));
     }
 
     @Test
@@ -60,5 +65,16 @@ class CallNotesTest {
 
         notes.write("4711", Caller.APPLICATION);
         assertThat(take("SELECT", "orders")).contains(Caller.APPLICATION);
+    }
+
+    @Test
+    void openBatchOfAnotherClientDoesNotCount() {
+        notes.open(Set.of("SEND", "orders", "other"), Kind.BATCHED, Caller.TEST);
+        notes.open(Set.of("SEND", "orders", "shop"), Kind.BATCHED, Caller.APPLICATION);
+        notes.close(TO_ORDERS);
+        assertThat(take("SEND", "orders")).contains(Caller.APPLICATION);
+
+        notes.close(TO_ORDERS);
+        assertThat(notes.hasOpenCallOfTest("SEND"::equals)).isFalse();
     }
 }

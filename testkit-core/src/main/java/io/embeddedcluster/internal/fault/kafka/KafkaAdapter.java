@@ -156,7 +156,11 @@ final class KafkaAdapter extends SystemAdapter {
     public ClientCalls clientCalls() {
         return new ClientCalls(
                 List.of(
-                        Call.of("org.apache.kafka.clients.producer.KafkaProducer.send", "PRODUCE", "topic")
+                        Call.of(
+                                        "org.apache.kafka.clients.producer.KafkaProducer.send",
+                                        "PRODUCE",
+                                        "topic",
+                                        "getClientId")
                                 .as(Kind.BATCHED),
                         Call.of(
                                         "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onAcknowledgement",

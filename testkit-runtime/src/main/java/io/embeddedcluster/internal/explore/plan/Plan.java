@@ -78,9 +78,7 @@ public record Plan(List<Case> cases, List<Case> further) {
             // Idle times, early starts and the end of the last step come only in some explorations of a test.
             boolean isOptional = FaultType.IDLE.contains(name)
                     || FaultType.START.contains(name)
-                    || moments.stream()
-                            .flatMap(Plan::allowed)
-                            .anyMatch(faultType -> faultType.name().contains(name));
+                    || baselines.both().anyMatch(run -> run.counts().mentions(name));
             if (name.isBlank() || (!isOptional && known.stream().noneMatch(planned -> isNamed(planned, name)))) {
                 throw new PlanException("except: \"" + name
                         + "\" (expected: a part of the name of a fault that this test allows, or of one of the moments "
