@@ -76,7 +76,7 @@ class SendsOfMainSourcesTest {
                 java.util.concurrent.CompletableFuture<Delivery> seen = new java.util.concurrent.CompletableFuture<>();
                 @org.junit.jupiter.api.BeforeEach
                 void listen(Channel reader) throws Exception { reader.basicConsume("orders", true, (tag, order) -> seen.complete(order), tag -> {}); }
-                @io.embeddedcluster.world.junit.ExploreTest(seconds = 1, except = "time-out")
+                @io.embeddedcluster.world.junit.ExploreTest(seconds = 1, except = "MESSAGE")
                 void test(Channel channel) throws Exception {
                     Shop.publish(channel);
                     seen.get(15, java.util.concurrent.TimeUnit.SECONDS);
@@ -161,8 +161,10 @@ class SendsOfMainSourcesTest {
 
     @Test
     void listenerThatTheSetupOfTheTestStartsMeetsNoFault() throws Exception {
-        assertThat(Summaries.of(project.loadClass("shop.Listens"), Map.of("fail", "none")))
-                .contains("\nPUBLISH of queue orders")
-                .doesNotContain("\nMESSAGE", "left out");
+        assertThat(Summaries.of(project.loadClass("shop.Listens"), Map.of("fail", "none", "except", "MESSAGE")))
+                .contains(
+                        "\nPUBLISH of queue orders",
+                        "no fault or moment for these names of embeddedcluster.explore.except: MESSAGE")
+                .doesNotContain("left out");
     }
 }
