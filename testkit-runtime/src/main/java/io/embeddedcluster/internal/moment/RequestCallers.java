@@ -47,6 +47,9 @@ public final class RequestCallers {
     private boolean hasGuessedSend;
     private int lookCount;
 
+    /** Without main sources, a test that polls can do the work of the application itself. Its sends then go with their client. */
+    private boolean doesTestWork;
+
     /**
      * Begins with the next request.
      *
@@ -72,6 +75,7 @@ public final class RequestCallers {
         hasReceipt |= call.isReceipt()
                 && !request.isInVain()
                 && (call.role() == RequestRole.DELIVERS || call.side() == FaultType.Side.AFTER);
+        doesTestWork = doesTestWork || (call.isReceipt() && !hasMainSources() && isTestInConsumer(call));
         if (call.side() == FaultType.Side.AFTER && call.role() != RequestRole.DELIVERS) {
             return Objects.requireNonNullElse(
                     unanswered.remove(request),
@@ -96,6 +100,13 @@ public final class RequestCallers {
         };
     }
 
+    private boolean isTestInConsumer(Occurrence receipt) {
+        List<String> packages = receipt.member().adapter().consumerPackages();
+        return !packages.isEmpty()
+                && receipt.instance().isEmpty()
+                && isTestIn(frame -> TestStack.isIn(packages, frame));
+    }
+
     private boolean hasMainSources() {
         return code().filter(TestCode::hasMainSources).isPresent();
     }
@@ -115,7 +126,9 @@ public final class RequestCallers {
 
     private Caller ofSend(Occurrence send, Optional<Caller> noted) {
         sendingApis.add(send.request().api());
-        Caller caller = noted.orElseGet(() -> look(send));
+        Caller caller = doesTestWork
+                ? noted.filter(Caller.APPLICATION::equals).orElse(Caller.UNKNOWN)
+                : noted.orElseGet(() -> look(send));
         boolean hasClientOfTest = !hasReceipt
                 || clientsOfTest.contains(send.client())
                 || send.member().isOfInjectedClient(send.request());
@@ -153,7 +166,9 @@ public final class RequestCallers {
         }
         if (request.role() == RequestRole.SUBSCRIBES && isTestInCall(request, EdgeRequest.MESSAGE)) {
             request.subjects().forEach(subject -> sourcesOfTest.add(subject.name()));
-        } else if (hasReceipt && isTestInCall(request, request.request().api())) {
+        } else if (hasReceipt
+                && !doesTestWork
+                && isTestInCall(request, request.request().api())) {
             clientsOfTest.add(request.client());
         }
     }
