@@ -29,7 +29,7 @@ public record FailureTimes(
     /** An error of a fault reaches a test sooner than this, even if a client first runs into its timeout of two seconds. */
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
 
-    /** {@return where the faults have come, oldest first} */
+    /** {@return the occurrences at which the faults have come, oldest first} */
     public Stream<Hit> hits() {
         return fired.stream().flatMap(fault -> fault.hit().stream());
     }
