@@ -3,6 +3,7 @@ package io.embeddedcluster.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.tools.attach.VirtualMachine;
 import io.embeddedcluster.internal.agent.Agent;
 import java.io.File;
 import java.io.IOException;
@@ -41,6 +42,8 @@ enum Limit implements Scenario {
                 return true;
             })
             .get())),
+    ATTACH_GETS_REAL_TIME(() -> HandOver.withoutJump(() ->
+            VirtualMachine.attach(Long.toString(ProcessHandle.current().pid())).detach())),
     TIMERS_KEEP_THEIR_ORDER(() -> {
         List<Integer> ended = new CopyOnWriteArrayList<>();
         List<Future<Boolean>> sleepers = List.of(3, 1, 2).stream()

@@ -45,6 +45,7 @@ class SkippedTimeTest {
                         "-javaagent:" + agent,
                         "-XX:+UnlockDiagnosticVMOptions",
                         "-XX:+BytecodeVerificationLocal",
+                        "-Djdk.attach.allowAttachSelf=true",
                         "-D" + ECHO_PORT + "=" + echo.getLocalPort(),
                         "-cp",
                         System.getProperty("java.class.path"),

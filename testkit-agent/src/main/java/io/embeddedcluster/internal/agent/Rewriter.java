@@ -19,6 +19,10 @@ import org.objectweb.asm.Opcodes;
 final class Rewriter implements ClassFileTransformer {
 
     private static final String OWN_PACKAGE = "io/embeddedcluster/internal/agent/";
+
+    /** These classes sleep until a thread of the JVM itself has started, as when Mockito attaches its agent. So their sleeps must stay real. */
+    private static final String ATTACH = "sun/tools/attach/";
+
     private static final int NAME_AND_TYPE = 12;
 
     /** Of the classes that the JVM has loaded before the agent, only these can read the clock, wait, or open a file. */
@@ -88,7 +92,10 @@ final class Rewriter implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        if (name != null && ((loader == null && name.startsWith(OWN_PACKAGE)) || name.equals("java/lang/Object"))) {
+        if (name != null
+                && ((loader == null && name.startsWith(OWN_PACKAGE))
+                        || name.startsWith(ATTACH)
+                        || name.equals("java/lang/Object"))) {
             return null;
         }
         try {
