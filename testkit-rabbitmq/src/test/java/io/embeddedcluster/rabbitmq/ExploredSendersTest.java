@@ -15,6 +15,7 @@ import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,12 @@ class ExploredSendersTest {
     @Test
     void connectionThatTheTestOpensLateIsTheTests() {
         assertThat(summary(LateConnectionTestCase.class))
+                .containsPattern("PUBLISH of queue refunds\n  left out, because the test itself.*nack");
+    }
+
+    @Test
+    void connectionThatSendsAfterAWaitOfTheTestIsTheTests() {
+        assertThat(summary(IdleConnectionTestCase.class))
                 .containsPattern("PUBLISH of queue refunds\n  left out, because the test itself.*nack");
     }
 
@@ -156,6 +163,32 @@ class ExploredSendersTest {
                     Thread.onSpinWait();
                 }
                 send(world, support.createChannel(), "refunds", shipped);
+            }
+        }
+    }
+
+    @EmbeddedRabbit(
+            nodes = 1,
+            queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "refunds")})
+    static class IdleConnectionTestCase {
+        @ExploreTest(seconds = 1, except = "lose-")
+        void test(World world, ConnectionFactory factory, Channel shop) throws Exception {
+            Effects<String> shipped = world.effects("shipped");
+            try (Connection support = factory.newConnection()) {
+                Channel idle = support.createChannel();
+                shop.basicPublish("", "orders", null, new byte[0]);
+                Thread test = Thread.currentThread();
+                FutureTask<Connection> start = new FutureTask<>(() -> {
+                    world.await().until("the test waits", () -> test.getState() == Thread.State.WAITING);
+                    Connection started = consume(factory, shipped);
+                    world.await().until("the order has come", () -> shipped.count() > 0);
+                    return started;
+                });
+                new Thread(start).start();
+                Connection shipper = start.get();
+                try (shipper) {
+                    send(world, idle, "refunds", shipped);
+                }
             }
         }
     }

@@ -71,6 +71,13 @@ class SendsOfMainSourcesTest {
                     paid.get(15, java.util.concurrent.TimeUnit.SECONDS);
                 }
             }
+            class CallsClient { void test(Channel channel) throws Exception { channel.basicPublish("", "", null, null); } }
+            class CallsSubtype { void test(ShopChannel channel) throws Exception { channel.basicPublish("", "", null, null); } }
+            class Inherits extends CallsClient {}
+            class HasHelper { CallsClient helper; }
+            class CallsSupport { void test() throws Exception { Orders.place(null); } }
+            class CallsOtherLibrary { void test(io.netty.channel.Channel channel) { channel.flush(); } }
+            class StartsProcess { ProcessBuilder sender = new ProcessBuilder(); }
             @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
             class Listens {
                 java.util.concurrent.CompletableFuture<Delivery> seen = new java.util.concurrent.CompletableFuture<>();
@@ -144,9 +151,10 @@ class SendsOfMainSourcesTest {
                 .isEqualTo(caller);
     }
 
-    @Test
-    void sendOfAServiceInTheThreadOfTheTestGetsItsFaults() throws Exception {
-        String summary = Summaries.of(project.loadClass("shop.CallsService"), Map.of("time", "real"));
+    @ParameterizedTest
+    @CsvSource({"time, real", "workers, 0"})
+    void sendOfAServiceInTheThreadOfTheTestGetsItsFaults(String setting, String value) throws Exception {
+        String summary = Summaries.of(project.loadClass("shop.CallsService"), Map.of(setting, value));
 
         assertThat(summary).contains("nack [1]").doesNotContain("left out", "the test's own call");
     }
@@ -166,5 +174,21 @@ class SendsOfMainSourcesTest {
                         "\nPUBLISH of queue orders",
                         "no fault or moment for these names of embeddedcluster.explore.except: MESSAGE")
                 .doesNotContain("left out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CallsService, false",
+        "CallsClient, true",
+        "CallsSubtype, true",
+        "Inherits, true",
+        "HasHelper, true",
+        "CallsSupport, true",
+        "CallsOtherLibrary, true",
+        "StartsProcess, true"
+    })
+    void testMaySendUnlessAllItsCallsAreKnown(String test, boolean maySend) throws Exception {
+        assertThat(TestCode.of(project.loadClass("shop." + test)).maySend(List.of("com.rabbitmq.client.")))
+                .isEqualTo(maySend);
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.source.CallWatch;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +57,11 @@ final class SpringApplication extends HostedApplication {
             ListenerKill.resetProducers(test.getApplicationContext());
         }
         return () -> running.forEach(Lifecycle::start);
+    }
+
+    @Override
+    public void showSends(CallWatch watch) {
+        new TemplateSenders(test.getApplicationContext(), watch).install();
     }
 
     @Override

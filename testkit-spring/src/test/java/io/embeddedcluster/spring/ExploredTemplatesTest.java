@@ -88,6 +88,16 @@ class ExploredTemplatesTest {
         requireKnownSenders(summary(JmsTestCase.class, OTHER_FAULTS), "late-answer");
     }
 
+    @Test
+    void templatesShowTheirSendersWithoutWorkers() {
+        Map<String, String> settings = Map.of("workers", "0", "fail", "none", "except", OTHER_FAULTS + ",late-");
+
+        requireKnownSenders(Summaries.of(KafkaTestCase.class, settings), "refuse-records");
+        requireKnownSenders(Summaries.of(RabbitTestCase.class, settings), "nack");
+        requireKnownSenders(
+                Summaries.of(JmsTestCase.class, Map.of("workers", "0", "except", OTHER_FAULTS)), "late-answer");
+    }
+
     /** Ignores the result of each send. */
     abstract static class Saga {
         private final Queue<String> received = new ConcurrentLinkedQueue<>();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.source.CallWatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,9 @@ public abstract class HostedApplication {
      * @return a function that starts the consumers again
      */
     public abstract Runnable kill(boolean dropsUnsentRecords);
+
+    /** Shows a watch the sends of the framework's own clients. Only a JVM without the agent needs this. */
+    public abstract void showSends(CallWatch watch);
 
     /** {@return the names of the classes of the application's own objects} They can come from the test sources. */
     public abstract Set<String> classNames();

@@ -7,7 +7,9 @@ import io.embeddedcluster.internal.explore.trial.Dismissal;
 import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.RequestCallers;
+import io.embeddedcluster.internal.source.CallWatch;
 import io.embeddedcluster.internal.source.TestCode;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
 import java.util.Optional;
@@ -68,9 +70,11 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
         Runnable withCallers = () -> {
             Optional<HostedApplication> hosted = HostedApplication.ofThisThread();
             TestCode code = TestCode.of(context.getRequiredTestClass());
+            CallWatch watch = SetUp.callWatch(hosted.map(code::with).orElse(code));
+            hosted.filter(any -> !SkippedTime.seesCalls()).ifPresent(application -> application.showSends(watch));
             world().moments()
                     .use(new RequestCallers(
-                            Optional.of(SetUp.callWatch(hosted.map(code::with).orElse(code))),
+                            Optional.of(watch),
                             hosted.map(HostedApplication::sourcesOfTest).orElse(Set.of())));
             action.run();
         };

@@ -38,6 +38,7 @@ public final class RequestCallers {
     private final Optional<CallWatch> watch;
     private final Set<String> sourcesOfTest;
     private final TestStack test = new TestStack();
+    private final Optional<UnseenSends> unseen;
     private final IdentityHashMap<EdgeRequest, Caller> unanswered = new IdentityHashMap<>();
     private final Map<String, Caller> lastByPeer = new HashMap<>();
     private final Set<String> clientsOfTest = new HashSet<>();
@@ -58,6 +59,7 @@ public final class RequestCallers {
      */
     public RequestCallers(Optional<CallWatch> watch, Set<String> sourcesOfTest) {
         this.watch = watch;
+        this.unseen = watch.filter(any -> !SkippedTime.seesCalls()).map(any -> new UnseenSends());
         this.sourcesOfTest = new HashSet<>(sourcesOfTest);
     }
 
@@ -67,14 +69,20 @@ public final class RequestCallers {
 
     void watch(ClusterParts member) {
         watch.ifPresent(known -> known.add(member.adapter().clientCalls()));
+        synchronized (this) {
+            unseen.ifPresent(guess -> guess.add(member, code().orElseThrow()));
+        }
     }
 
     /** {@return the caller} Ask once for each side of a request. */
     synchronized Caller of(Occurrence call) {
         EdgeRequest request = call.request();
-        hasReceipt |= call.isReceipt()
+        if (call.isReceipt()
                 && !request.isInVain()
-                && (call.role() == RequestRole.DELIVERS || call.side() == FaultType.Side.AFTER);
+                && (call.role() == RequestRole.DELIVERS || call.side() == FaultType.Side.AFTER)) {
+            hasReceipt = true;
+            unseen.ifPresent(UnseenSends::noteReceipt);
+        }
         doesTestWork = doesTestWork || (call.isReceipt() && !hasMainSources() && isTestInConsumer(call));
         if (call.side() == FaultType.Side.AFTER && call.role() != RequestRole.DELIVERS) {
             return Objects.requireNonNullElse(
@@ -93,7 +101,7 @@ public final class RequestCallers {
 
     private Caller decide(Occurrence call, Optional<Caller> noted) {
         return switch (call.role()) {
-            case SENDS -> ofSend(call, noted);
+            case SENDS -> unseen.map(guess -> ofUnseenSend(call, noted, guess)).orElseGet(() -> ofSend(call, noted));
             case READS, WRITES -> mayBeWork(call) ? Caller.UNKNOWN : noted.orElseGet(() -> look(call));
             case RECEIVES, DELIVERS -> ofReceipt(call, noted);
             default -> Caller.UNKNOWN;
@@ -122,6 +130,20 @@ public final class RequestCallers {
                         || (!hasReceipt
                                 && sendingApis.isEmpty()
                                 && call.member().engine().isAutomatic()));
+    }
+
+    /** The note of a template names no client, so it can fit the request of another client by chance. */
+    private Caller ofUnseenSend(Occurrence send, Optional<Caller> noted, UnseenSends guess) {
+        if (!guess.mayTestSend()) {
+            return ofSend(send, Optional.of(Caller.APPLICATION));
+        }
+        if (noted.isPresent() && !guess.hasSeen(send.client())) {
+            return ofSend(send, noted);
+        }
+        Caller caller = ofSend(send, Optional.empty());
+        boolean isDoubtful = guess.followsTest(send.client()) && caller == Caller.UNKNOWN && !doesTestWork;
+        hasGuessedSend |= isDoubtful;
+        return isDoubtful ? Caller.MAYBE_TEST : caller;
     }
 
     private Caller ofSend(Occurrence send, Optional<Caller> noted) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Lets the agent show the calls of clients, and writes their callers into {@link CallNotes}. Without the agent, the notes stay empty.
+ * Lets the agent show the calls of clients, and writes their callers into {@link CallNotes}. Without the agent, only a framework shows calls.
  *
  * <p>Threading: any thread, in the middle of a call of any client. So no exception may leave a hook.
  */
@@ -84,6 +84,18 @@ public final class CallWatch implements AutoCloseable {
                         receivers.add(Thread.currentThread());
                     }
                 }));
+    }
+
+    /**
+     * Notes a send that a framework makes on the present thread.
+     *
+     * @param names of the request and of its subjects
+     * @return a function that notes the result of a batched send
+     */
+    public Runnable noteSend(Kind kind, String... names) {
+        Set<String> given = Stream.of(names).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
+        notes.open(given, kind, code.callerOf(stack(), true));
+        return () -> notes.close(given);
     }
 
     /** @param isPoll whether the call asks for messages, as the listeners of the test do too */

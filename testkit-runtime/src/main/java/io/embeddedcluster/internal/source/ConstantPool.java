@@ -1,51 +1,95 @@
 package io.embeddedcluster.internal.source;
 
-import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Reads the classes that a class file names. The format is in section 4.4 of the Java Virtual Machine Specification. */
+/** The classes and the methods that one class file names. The format is in section 4.4 of the Java Virtual Machine Specification. */
 final class ConstantPool {
-
     private static final int HEAD_BYTES = 8;
-    private static final Pattern CLASS_NAME = Pattern.compile(
-            "(?:^(?!L.*;)|L)([\\p{javaJavaIdentifierPart}]+/[\\p{javaJavaIdentifierPart}/]+)(?:$|[;<])");
+    private static final int TEXT = 1;
+    private static final int CLASS = 7;
+    private static final int METHOD = 10;
+    private static final int INTERFACE_METHOD = 11;
+    private static final int NAME_AND_TYPE = 12;
+    private static final Pattern IN_DESCRIPTOR = Pattern.compile("L([\\p{javaJavaIdentifierPart}/]+)[;<]");
 
-    private ConstantPool() {}
+    /** A call of a method or of a constructor, or a method reference. */
+    record Call(String owner, String method) {}
 
-    /** {@return the names of classes, also in fields and annotations; none if the file cannot be read} A text can look like such a name. */
-    static List<String> classNames(Class<?> type) {
-        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-            return file == null
-                    ? List.of()
-                    : texts(new DataInputStream(new BufferedInputStream(file))).stream()
-                            .flatMap(text -> CLASS_NAME.matcher(text).results())
-                            .map(match -> match.group(1).replace('/', '.'))
-                            .toList();
-        } catch (IOException unreadable) {
-            return List.of();
+    private final int[] tags;
+    private final int[] firstIndexes;
+    private final int[] secondIndexes;
+    private final String[] texts;
+
+    private ConstantPool(DataInputStream in) throws IOException {
+        in.skipNBytes(HEAD_BYTES);
+        int count = in.readUnsignedShort();
+        tags = new int[count];
+        firstIndexes = new int[count];
+        secondIndexes = new int[count];
+        texts = new String[count];
+        for (int index = 1; index < count; index++) {
+            tags[index] = in.readUnsignedByte();
+            switch (tags[index]) {
+                case TEXT -> texts[index] = in.readUTF();
+                case CLASS -> firstIndexes[index] = in.readUnsignedShort();
+                case METHOD, INTERFACE_METHOD, NAME_AND_TYPE -> {
+                    firstIndexes[index] = in.readUnsignedShort();
+                    secondIndexes[index] = in.readUnsignedShort();
+                }
+                case 8, 16, 19, 20 -> in.skipNBytes(2); // String, MethodType, Module, Package
+                case 15 -> in.skipNBytes(3); // MethodHandle
+                case 3, 4, 9, 17, 18 -> in.skipNBytes(4); // Integer, Float, Fieldref, Dynamic, InvokeDynamic
+                case 5, 6 -> {
+                    in.skipNBytes(8);
+                    index++; // A Long or a Double takes two entries.
+                }
+                default -> throw new IOException("unknown tag of a constant: " + tags[index]);
+            }
         }
     }
 
-    private static List<String> texts(DataInputStream in) throws IOException {
-        List<String> texts = new ArrayList<>();
-        in.skipNBytes(HEAD_BYTES);
-        for (int left = in.readUnsignedShort() - 1; left > 0; left--) {
-            switch (in.readUnsignedByte()) {
-                case 1 -> texts.add(in.readUTF());
-                case 7, 8, 16, 19, 20 -> in.skipNBytes(2); // Class, String, MethodType, Module, Package
-                case 15 -> in.skipNBytes(3); // MethodHandle
-                case 5, 6 -> {
-                    in.skipNBytes(8);
-                    left--; // A Long or a Double takes two entries.
-                }
-                default -> in.skipNBytes(4);
+    /** @throws IOException if the class has no file, or a file of an unknown format */
+    static ConstantPool of(Class<?> type) throws IOException {
+        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            if (file == null) {
+                throw new IOException(type + " has no class file");
             }
+            return new ConstantPool(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
         }
-        return texts;
+    }
+
+    /** {@return the names of classes, also in fields and annotations} A text can look like such a name. */
+    List<String> classNames() {
+        Stream<String> ofDescriptors = Stream.of(texts)
+                .filter(Objects::nonNull)
+                .flatMap(text -> IN_DESCRIPTOR.matcher(text).results())
+                .map(match -> match.group(1).replace('/', '.'));
+        return Stream.concat(indexesOf(CLASS).mapToObj(this::className), ofDescriptors)
+                .filter(name -> !name.startsWith("["))
+                .distinct()
+                .toList();
+    }
+
+    List<Call> calls() {
+        return IntStream.concat(indexesOf(METHOD), indexesOf(INTERFACE_METHOD))
+                .mapToObj(index -> new Call(className(firstIndexes[index]), texts[firstIndexes[secondIndexes[index]]]))
+                .filter(call -> !call.owner().startsWith("["))
+                .toList();
+    }
+
+    private IntStream indexesOf(int tag) {
+        return IntStream.range(0, tags.length).filter(index -> tags[index] == tag);
+    }
+
+    private String className(int index) {
+        return texts[firstIndexes[index]].replace('/', '.');
     }
 }

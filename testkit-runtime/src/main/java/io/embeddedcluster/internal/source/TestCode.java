@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.source;
 
 import io.embeddedcluster.internal.application.HostedApplication;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +16,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** Separates the code of one test class from the code of its application. Threading: any thread. */
 public final class TestCode {
 
-    private static final int MOST_CLASSES = 500;
     private static final Pattern OUTERMOST_CLASS = Pattern.compile("\\[class:([^]]+)]");
     private static final Pattern WITHOUT_NAME = Pattern.compile("\\$\\d.*");
 
@@ -45,7 +43,7 @@ public final class TestCode {
                 .collect(Collectors.toSet());
         this.origins = new ConcurrentHashMap<>();
         this.beans = Set.of();
-        this.hasMainSources = namesMainSources();
+        this.hasMainSources = new ClassFiles(test, this).nameMainSources();
     }
 
     private TestCode(TestCode code, Set<String> beans, boolean hasOwnSources) {
@@ -126,26 +124,21 @@ public final class TestCode {
                 .anyMatch(isCalled);
     }
 
-    private boolean namesMainSources() {
-        List<Class<?>> classes = new ArrayList<>(List.of(test));
-        for (int index = 0;
-                index < classes.size() && index < MOST_CLASSES && !origins.containsValue(Origin.MAIN);
-                index++) {
-            ConstantPool.classNames(classes.get(index)).stream()
-                    .filter(this::isOfTestSources)
-                    .flatMap(name -> load(name).stream())
-                    .filter(type -> !classes.contains(type))
-                    .forEach(classes::add);
-        }
-        return origins.containsValue(Origin.MAIN);
+    /**
+     * Reads the class files, and returns false only if each message must pass through the main sources.
+     *
+     * @param clientPackages the beginnings of the names of the classes of all clients
+     */
+    public boolean maySend(List<String> clientPackages) {
+        return new ClassFiles(test, this).maySend(clientPackages);
     }
 
-    private Origin originOf(String className) {
+    Origin originOf(String className) {
         return origins.computeIfAbsent(
                 className, name -> load(name).map(type -> Origin.of(type, test)).orElse(Origin.LIBRARY));
     }
 
-    private Optional<Class<?>> load(String name) {
+    Optional<Class<?>> load(String name) {
         try {
             return Optional.of(Class.forName(name, false, test.getClassLoader()));
         } catch (ClassNotFoundException | LinkageError missing) {

@@ -31,6 +31,31 @@ import java.util.stream.Stream;
 /** The moments of the clients of brokers and quorum nodes, and what the servers keep for these clients. */
 final class KafkaAdapter extends SystemAdapter {
 
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
+            List.of(
+                    Call.of("org.apache.kafka.clients.producer.KafkaProducer.send", "PRODUCE", "topic", "getClientId")
+                            .as(Kind.BATCHED),
+                    Call.of(
+                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onAcknowledgement",
+                                    "PRODUCE",
+                                    "topic")
+                            .as(Kind.RESULT),
+                    Call.of(
+                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onSendError",
+                                    "PRODUCE",
+                                    "topic")
+                            .as(Kind.RESULT),
+                    Call.of("org.apache.kafka.clients.producer.KafkaProducer.waitOnMetadata", "METADATA")
+                            .as(Kind.PREPARING),
+                    Call.of("org.apache.kafka.clients.consumer.KafkaConsumer.poll", "FETCH", "clientId", "getClientId"),
+                    Call.of("org.apache.kafka.clients.consumer.KafkaShareConsumer.poll", "SHARE_FETCH", "clientId")),
+            Set.of(
+                    "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
+                    "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"),
+            Set.of(
+                    "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
+                    "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"));
+
     private static final Set<String> STARTING = Set.of(
             "METADATA",
             "JOIN_GROUP",
@@ -154,41 +179,7 @@ final class KafkaAdapter extends SystemAdapter {
 
     @Override
     public ClientCalls clientCalls() {
-        return new ClientCalls(
-                List.of(
-                        Call.of(
-                                        "org.apache.kafka.clients.producer.KafkaProducer.send",
-                                        "PRODUCE",
-                                        "topic",
-                                        "getClientId")
-                                .as(Kind.BATCHED),
-                        Call.of(
-                                        "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onAcknowledgement",
-                                        "PRODUCE",
-                                        "topic")
-                                .as(Kind.RESULT),
-                        Call.of(
-                                        "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onSendError",
-                                        "PRODUCE",
-                                        "topic")
-                                .as(Kind.RESULT),
-                        Call.of("org.apache.kafka.clients.producer.KafkaProducer.waitOnMetadata", "METADATA")
-                                .as(Kind.PREPARING),
-                        Call.of(
-                                "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
-                                "FETCH",
-                                "clientId",
-                                "getClientId"),
-                        Call.of(
-                                "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll",
-                                "SHARE_FETCH",
-                                "clientId")),
-                Set.of(
-                        "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
-                        "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"),
-                Set.of(
-                        "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
-                        "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"));
+        return CLIENT_CALLS;
     }
 
     @Override

@@ -32,6 +32,33 @@ import java.util.stream.Stream;
 /** The moments of the clients of a JMS broker, and what the broker knows about these clients. */
 final class JmsAdapter extends SystemAdapter {
 
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
+            List.of(
+                    Call.of("org.apache.activemq.ActiveMQSession.send", "SEND", "getPhysicalName"),
+                    Call.of(
+                            "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer.doSendx",
+                            "SEND",
+                            "getAddress"),
+                    Call.of("org.apache.qpid.jms.JmsSession.send", "SEND", "getAddress"),
+                    Call.of(
+                            "org.apache.activemq.ActiveMQSession.createConsumer",
+                            EdgeRequest.MESSAGE,
+                            "getPhysicalName"),
+                    Call.of(
+                            "org.apache.activemq.artemis.jms.client.ActiveMQSession.createConsumer",
+                            EdgeRequest.MESSAGE,
+                            "getAddress"),
+                    Call.of("org.apache.qpid.jms.JmsSession.createConsumer", EdgeRequest.MESSAGE, "getAddress")),
+            Set.of(
+                    "org.apache.activemq.ActiveMQMessageConsumer.beforeMessageIsConsumed",
+                    "org.apache.activemq.artemis.jms.client.ActiveMQMessage.doBeforeReceive",
+                    "org.apache.qpid.jms.JmsMessageConsumer.copy"),
+            Set.of(
+                    "org.apache.activemq.ActiveMQMessageConsumer.receive",
+                    "org.apache.activemq.artemis.jms.client.ActiveMQMessageConsumer.receive",
+                    "org.apache.qpid.jms.JmsMessageConsumer.receive",
+                    "org.springframework.jms.core.JmsTemplate.receiveSelected"));
+
     private static final Set<String> STARTING = Set.of("CONNECT");
 
     /** The default of Spring's listener containers. The clients of the brokers wait less. */
@@ -95,32 +122,7 @@ final class JmsAdapter extends SystemAdapter {
 
     @Override
     public ClientCalls clientCalls() {
-        return new ClientCalls(
-                List.of(
-                        Call.of("org.apache.activemq.ActiveMQSession.send", "SEND", "getPhysicalName"),
-                        Call.of(
-                                "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer.doSendx",
-                                "SEND",
-                                "getAddress"),
-                        Call.of("org.apache.qpid.jms.JmsSession.send", "SEND", "getAddress"),
-                        Call.of(
-                                "org.apache.activemq.ActiveMQSession.createConsumer",
-                                EdgeRequest.MESSAGE,
-                                "getPhysicalName"),
-                        Call.of(
-                                "org.apache.activemq.artemis.jms.client.ActiveMQSession.createConsumer",
-                                EdgeRequest.MESSAGE,
-                                "getAddress"),
-                        Call.of("org.apache.qpid.jms.JmsSession.createConsumer", EdgeRequest.MESSAGE, "getAddress")),
-                Set.of(
-                        "org.apache.activemq.ActiveMQMessageConsumer.beforeMessageIsConsumed",
-                        "org.apache.activemq.artemis.jms.client.ActiveMQMessage.doBeforeReceive",
-                        "org.apache.qpid.jms.JmsMessageConsumer.copy"),
-                Set.of(
-                        "org.apache.activemq.ActiveMQMessageConsumer.receive",
-                        "org.apache.activemq.artemis.jms.client.ActiveMQMessageConsumer.receive",
-                        "org.apache.qpid.jms.JmsMessageConsumer.receive",
-                        "org.springframework.jms.core.JmsTemplate.receiveSelected"));
+        return CLIENT_CALLS;
     }
 
     @Override

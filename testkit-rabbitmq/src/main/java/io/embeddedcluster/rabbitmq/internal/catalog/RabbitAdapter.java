@@ -28,6 +28,21 @@ import java.util.stream.Stream;
 /** The moments of the clients of RabbitMQ, and what the nodes know about these clients. */
 final class RabbitAdapter extends SystemAdapter {
 
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
+            List.of(
+                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicPublish", "PUBLISH", 2),
+                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicGet", "GET", 1),
+                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicConsume", EdgeRequest.MESSAGE, 1),
+                    Call.of("com.rabbitmq.client.impl.ChannelN.open", "CHANNEL_OPEN")
+                            .as(Kind.PREPARING)),
+            Set.of(
+                    "com.rabbitmq.client.impl.ChannelN.basicGet",
+                    "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",
+                    "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer.executeListener"),
+            Set.of(
+                    "org.springframework.amqp.rabbit.core.RabbitTemplate.receive",
+                    "org.springframework.amqp.rabbit.core.RabbitTemplate.receiveAndConvert"));
+
     private static final Set<String> STARTING =
             Set.of("CHANNEL_OPEN", "EXCHANGE_DECLARE", "QUEUE_DECLARE", "QUEUE_BIND");
 
@@ -95,20 +110,7 @@ final class RabbitAdapter extends SystemAdapter {
 
     @Override
     public ClientCalls clientCalls() {
-        return new ClientCalls(
-                List.of(
-                        Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicPublish", "PUBLISH", 2),
-                        Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicGet", "GET", 1),
-                        Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicConsume", EdgeRequest.MESSAGE, 1),
-                        Call.of("com.rabbitmq.client.impl.ChannelN.open", "CHANNEL_OPEN")
-                                .as(Kind.PREPARING)),
-                Set.of(
-                        "com.rabbitmq.client.impl.ChannelN.basicGet",
-                        "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",
-                        "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer.executeListener"),
-                Set.of(
-                        "org.springframework.amqp.rabbit.core.RabbitTemplate.receive",
-                        "org.springframework.amqp.rabbit.core.RabbitTemplate.receiveAndConvert"));
+        return CLIENT_CALLS;
     }
 
     @Override

@@ -31,6 +31,17 @@ import java.util.stream.Stream;
 /** The moments of the clients of Redis, and what the servers know about these clients. */
 final class RedisAdapter extends SystemAdapter {
 
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
+            List.of(
+                    Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType"),
+                    Call.of("org.redisson.command.CommandAsyncService.async", "", "getName")),
+            Set.of(),
+            Set.of(
+                    "redis.clients.jedis.Jedis.blpop",
+                    "redis.clients.jedis.Jedis.brpop",
+                    "redis.clients.jedis.UnifiedJedis.blpop",
+                    "redis.clients.jedis.UnifiedJedis.brpop"));
+
     private static final Set<String> STARTING =
             Set.of("HELLO", "AUTH", "SELECT", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "SCRIPT", "SENTINEL", "CLUSTER");
 
@@ -184,16 +195,7 @@ final class RedisAdapter extends SystemAdapter {
 
     @Override
     public ClientCalls clientCalls() {
-        return new ClientCalls(
-                List.of(
-                        Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType"),
-                        Call.of("org.redisson.command.CommandAsyncService.async", "", "getName")),
-                Set.of(),
-                Set.of(
-                        "redis.clients.jedis.Jedis.blpop",
-                        "redis.clients.jedis.Jedis.brpop",
-                        "redis.clients.jedis.UnifiedJedis.blpop",
-                        "redis.clients.jedis.UnifiedJedis.brpop"));
+        return CLIENT_CALLS;
     }
 
     @Override

@@ -26,6 +26,21 @@ import java.util.stream.Stream;
 /** The moments of RocketMQ's clients, and what the nodes know about these clients. */
 final class RocketMqAdapter extends SystemAdapter {
 
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
+            List.of(
+                    Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.send", "SEND", "getTopic"),
+                    Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.sendOneway", "SEND", "getTopic"),
+                    Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.request", "SEND", "getTopic"),
+                    Call.of(
+                            "org.apache.rocketmq.client.producer.TransactionMQProducer.sendMessageInTransaction",
+                            "SEND",
+                            "getTopic")),
+            Set.of(
+                    "org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll",
+                    "org.apache.rocketmq.client.impl.consumer.ConsumeMessageConcurrentlyService$ConsumeRequest.run",
+                    "org.apache.rocketmq.client.impl.consumer.ConsumeMessageOrderlyService$ConsumeRequest.run"),
+            Set.of("org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll"));
+
     private static final Set<String> STARTING = Set.of("ROUTE", "HEARTBEAT", "QUERY_OFFSET", "LOCK");
 
     private static final int MOST_FACTS = 3;
@@ -73,20 +88,7 @@ final class RocketMqAdapter extends SystemAdapter {
 
     @Override
     public ClientCalls clientCalls() {
-        return new ClientCalls(
-                List.of(
-                        Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.send", "SEND", "getTopic"),
-                        Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.sendOneway", "SEND", "getTopic"),
-                        Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.request", "SEND", "getTopic"),
-                        Call.of(
-                                "org.apache.rocketmq.client.producer.TransactionMQProducer.sendMessageInTransaction",
-                                "SEND",
-                                "getTopic")),
-                Set.of(
-                        "org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll",
-                        "org.apache.rocketmq.client.impl.consumer.ConsumeMessageConcurrentlyService$ConsumeRequest.run",
-                        "org.apache.rocketmq.client.impl.consumer.ConsumeMessageOrderlyService$ConsumeRequest.run"),
-                Set.of("org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll"));
+        return CLIENT_CALLS;
     }
 
     @Override
