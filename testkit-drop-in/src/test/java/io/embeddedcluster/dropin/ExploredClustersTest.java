@@ -6,7 +6,16 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import io.quarkus.test.junit.QuarkusTest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -94,16 +103,64 @@ class ExploredClustersTest {
     }
 
     @Test
-    void switchSaysWhyItLeavesATestOut() {
-        assertThat(Build.of(
-                                FieldTestCase.class,
-                                Map.of(
-                                        "embeddedcluster.explore",
-                                        "true",
-                                        "junit.jupiter.execution.parallel.enabled",
-                                        "true"))
-                        .summary())
-                .contains("not explored, because JUnit runs tests in parallel");
+    void parallelTestsAreExploredAfterTheLastTest() {
+        Build build = Build.of(
+                ParallelTestCase.class,
+                Map.of(
+                        "embeddedcluster.explore",
+                        "true",
+                        "embeddedcluster.explore.except",
+                        OTHER_FAULTS,
+                        "junit.jupiter.execution.parallel.enabled",
+                        "true",
+                        "junit.jupiter.execution.parallel.mode.default",
+                        "concurrent"));
+
+        requireFind(build, "DropIn.world()");
+        assertThat(build.summaries).hasSize(1);
+    }
+
+    @Test
+    void workerGetsTheFixedPortOfASingleton() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            System.setProperty(FixedPortTestCase.PORT, Integer.toString(free.getLocalPort()));
+        }
+        try (GenericContainer<?> redis = FixedPortTestCase.REDIS;
+                Jedis ofLaterTest = new Jedis(HostAndPort.from(address(redis)))) {
+            ofLaterTest.ping();
+            Build build = Build.withSwitch(FixedPortTestCase.class, OTHER_FAULTS);
+
+            requireFind(build, "DropIn.world()");
+            assertThat(build.summary()).contains("in one worker, with skipped time");
+            assertThat(ofLaterTest.get("count"))
+                    .isEqualTo("1")
+                    .isEqualTo(retrying(address(redis), client -> client.get("count")));
+        }
+    }
+
+    @Test
+    void eachRunHasItsOwnTemporaryFolder() throws IOException {
+        System.setProperty(TemporaryFileTestCase.NAME, UUID.randomUUID().toString());
+        try {
+            Build build = Build.withSwitch(TemporaryFileTestCase.class, OTHER_FAULTS);
+
+            requireFind(build, "DropIn.world()");
+            assertThat(build.summary()).doesNotContain("The cases run");
+        } finally {
+            Files.deleteIfExists(TemporaryFileTestCase.file());
+        }
+    }
+
+    @Test
+    void workOfTheSetUpGetsTheFaultsIfTheTestOnlyWaits() {
+        Build build = Build.withSwitch(ElectionTestCase.class, OTHER_FAULTS);
+
+        assertThat(build.failures)
+                .as(build.summary())
+                .singleElement()
+                .asString()
+                .contains("just after SETNX of key leader");
+        assertThat(build.summary()).contains("passed: lose-request [1]");
     }
 
     @Test
@@ -259,6 +316,62 @@ class ExploredClustersTest {
         void test() {
             retrying(REDIS.addresses(), client -> client.del("count"));
             counts(REDIS.addresses());
+        }
+    }
+
+    static class ParallelTestCase extends MethodTestCase {
+        @Test
+        void usesNoCluster() throws InterruptedException {
+            Thread.sleep(3_000);
+        }
+    }
+
+    static class FixedPortTestCase {
+        static final String PORT = "port.of.singleton";
+        static final GenericContainer<?> REDIS = redis();
+
+        static {
+            REDIS.setPortBindings(List.of(System.getProperty(PORT) + ":6379"));
+            REDIS.start();
+        }
+
+        @Test
+        void test() {
+            counts("localhost:" + System.getProperty(PORT));
+        }
+    }
+
+    static class TemporaryFileTestCase extends FieldTestCase {
+        static final String NAME = "name.of.store";
+
+        static Path file() {
+            return Path.of(System.getProperty("java.io.tmpdir"), System.getProperty(NAME));
+        }
+
+        @BeforeEach
+        void createStore() throws IOException {
+            Files.createFile(file());
+        }
+    }
+
+    /** After a lost answer, the candidate takes its own key for the key of another leader. */
+    @Testcontainers
+    static class ElectionTestCase {
+        @Container
+        final GenericContainer<?> redis = redis();
+
+        private final CountDownLatch elected = new CountDownLatch(1);
+
+        @BeforeEach
+        void startCandidate() {
+            if (retrying(address(redis), client -> client.setnx("leader", "me")) == 1) {
+                elected.countDown();
+            }
+        }
+
+        @Test
+        void test() throws InterruptedException {
+            assertThat(elected.await(1, TimeUnit.SECONDS)).isTrue();
         }
     }
 }

@@ -136,6 +136,36 @@ class ExploredDatabaseTest {
         }
     }
 
+    @Test
+    void testWithOnlyADatabaseIsExplored() {
+        Build build = Build.withSwitch(OnlyDatabaseTestCase.class, "SELECT,then,long-");
+
+        assertThat(build.failures)
+                .as(build.summary())
+                .singleElement()
+                .asString()
+                .contains("INSERT into shipments", "DropIn.world()");
+        assertThat(build.summary())
+                .containsPattern("passed: .*lose-request")
+                .containsPattern("passed: .*outage")
+                .doesNotContain("The cases run", "no result");
+    }
+
+    @Testcontainers
+    static class OnlyDatabaseTestCase {
+        @Container
+        static final PostgreSQLContainer<?> POSTGRES =
+                new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
+
+        @Test
+        void test() {
+            JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(POSTGRES.getJdbcUrl(), "test", "test"));
+            await().ignoreExceptions().until(() -> sql.update("insert into shipments (item) values ('coat')") == 1);
+            assertThat(sql.queryForList("select item from shipments order by id", String.class))
+                    .containsExactly("sample", "coat");
+        }
+    }
+
     @AfterAll
     static void stopContainers() {
         Stream.of(DoublingTestCase.POSTGRES, TwinTestCase.POSTGRES).forEach(PostgreSQLContainer::stop);

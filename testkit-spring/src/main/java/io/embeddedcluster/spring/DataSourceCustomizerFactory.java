@@ -1,7 +1,7 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
-import io.embeddedcluster.internal.junit.PlatformFile;
+import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;

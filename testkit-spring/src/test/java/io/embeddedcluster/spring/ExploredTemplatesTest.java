@@ -90,12 +90,14 @@ class ExploredTemplatesTest {
 
     @Test
     void templatesShowTheirSendersWithoutWorkers() {
-        Map<String, String> settings = Map.of("workers", "0", "fail", "none", "except", OTHER_FAULTS + ",late-");
+        Map<String, String> settings =
+                Map.of("workers", "0", "minutes", "0.001", "fail", "none", "except", OTHER_FAULTS + ",late-");
 
         requireKnownSenders(Summaries.of(KafkaTestCase.class, settings), "refuse-records");
         requireKnownSenders(Summaries.of(RabbitTestCase.class, settings), "nack");
         requireKnownSenders(
-                Summaries.of(JmsTestCase.class, Map.of("workers", "0", "except", OTHER_FAULTS)), "late-answer");
+                Summaries.of(JmsTestCase.class, Map.of("workers", "0", "minutes", "0.001", "except", OTHER_FAULTS)),
+                "late-answer");
     }
 
     /** Ignores the result of each send. */

@@ -31,7 +31,7 @@ class ExplorationResultTest {
         assertThat(failures(results)).isEmpty();
         assertThat(summary(results).lines().findFirst().orElseThrow().replaceAll(".*#| in \\d+ s", ""))
                 .isEqualTo(
-                        "test: 2 cases: 2 passed, 0 violations, 0 deadlines, 0 unknown, 0 not tried. 1 note. Not tried at all: kills and pauses of the application,"
+                        "test: judged 2 of 2 cases: 2 passed, 0 violations, 0 deadlines, 0 unknown, 0 not tried. 1 note. Not tried at all: kills and pauses of the application,"
                                 + " because the test has no world.application; the link db, because no client has used it.");
         assertThat(summary(results))
                 .contains(

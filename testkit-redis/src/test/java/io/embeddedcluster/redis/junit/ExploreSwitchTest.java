@@ -11,10 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -131,7 +128,7 @@ class ExploreSwitchTest {
 
         assertThat(failures(results)).singleElement().asString().contains("always fails");
         assertThat(summaries(results))
-                .map(summary -> summary.lines().findFirst().orElseThrow().replaceAll(".*#|: \\d+ cases.*", ""))
+                .map(summary -> summary.lines().findFirst().orElseThrow().replaceAll(".*#|: judged .*", ""))
                 .containsExactlyInAnyOrder(
                         "adds[1]",
                         "adds[2]",
@@ -184,19 +181,20 @@ class ExploreSwitchTest {
     }
 
     @Test
-    void testOfWhichExceptLeavesNothingIsListedAndPasses() {
-        PrintStream console = System.out;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        try {
-            assertThat(failures(run(CleanupTestCase.class, ON, WITHOUT_WORKERS, "embeddedcluster.explore.except=INCR")))
-                    .isEmpty();
-        } finally {
-            System.setOut(console);
-        }
+    void testWithoutAJudgedCaseFailsOnlyOnRequest() {
+        String nothing = "embeddedcluster.explore.except=INCR";
 
-        assertThat(printed.toString(StandardCharsets.UTF_8))
-                .containsPattern("The switch has judged no case of these tests: .*counts");
+        assertThat(failures(run(CleanupTestCase.class, ON, WITHOUT_WORKERS, nothing)))
+                .isEmpty();
+        assertThat(failures(run(
+                        CleanupTestCase.class,
+                        ON,
+                        WITHOUT_WORKERS,
+                        nothing,
+                        "embeddedcluster.explore.fail=unexplored")))
+                .singleElement()
+                .asString()
+                .contains("#counts: not explored, because no case could be judged");
     }
 
     @Test

@@ -40,8 +40,7 @@ class QuietExplorationTest {
     void onlyAFailedRunPrintsItsOutput() {
         List<String> green = output(GreenTestCase.class);
 
-        assertThat(green.get(0))
-                .matches("Exploring .*GreenTestCase#test: a plan of 1 case, in .*, with skipped time, for up to 60 s");
+        assertThat(green.get(0)).matches("Exploring .*GreenTestCase#test: in .*, with skipped time, for up to 60 s");
         assertThat(green.get(1)).startsWith("Exploration of ");
         assertThat(green).doesNotContain(CHATTER);
         assertThat(output(GreenTestCase.class, WITHOUT_WORKERS)).doesNotContain(CHATTER);

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.ResultFiles;
 import io.embeddedcluster.internal.explore.plan.PlanException;
+import io.embeddedcluster.internal.explore.suite.Suite;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.overview.Overview;
 import io.embeddedcluster.internal.report.FileName;
@@ -78,7 +79,7 @@ final class ExploreOptions {
             paramLabel = "<results>",
             scope = ScopeType.INHERIT,
             description =
-                    "What gives the status 1: some of violation, deadline, note and unknown, or none; violation,deadline by default.")
+                    "What gives the status 1: some of violation, deadline, note, unknown and unexplored, or none; violation,deadline by default.")
     private @Nullable String fail;
 
     @Option(
@@ -195,7 +196,13 @@ final class ExploreOptions {
 
     private static Explored explore(ExplorationSpec spec, ProgramRuns runs, ResultFiles files, PrintWriter out) {
         try {
-            return new Exploration(spec, runs, Optional.empty(), EarlierResults.read(files, spec.shard()), out::println)
+            return new Exploration(
+                            spec,
+                            runs,
+                            Optional.empty(),
+                            EarlierResults.read(files, spec.shard()),
+                            Suite.of(Optional.empty()),
+                            out::println)
                     .run()
                     .orElseGet(() -> Explored.notAtAll(
                             spec,

@@ -37,6 +37,7 @@ public final class SettingNames {
             "embeddedcluster.engine",
             "embeddedcluster.explore",
             "embeddedcluster.explore.also",
+            "embeddedcluster.explore.minutes",
             "embeddedcluster.explore.except",
             "embeddedcluster.explore.fail",
             "embeddedcluster.explore.seconds",

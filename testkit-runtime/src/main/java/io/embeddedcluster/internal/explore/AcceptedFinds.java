@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.config.SavedText;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.moment.MomentNames;
 import java.io.BufferedReader;
@@ -9,13 +10,15 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The finds that a user has accepted. Each line of the file names a test, a fault and a moment, and gives a reason. {@code *} stands for any text.
+ * The finds that a user has accepted. Each line of the file names a test, and a fault or a {@link FindKind} at a moment, and gives a reason. {@code *} stands for any text.
  *
  * @param file how a hint names the file
  * @param project empty for a program, which knows only the test that it explores
@@ -32,6 +35,10 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
 
     /** A file without such a line has this version too. */
     private static final String VERSION = "version 1";
+
+    private static final Pattern WITH_KIND = Pattern.compile(Stream.of(FindKind.values())
+            .map(FindKind::word)
+            .collect(Collectors.joining("|", "(.+?): (", ")( at .+)?")));
 
     /** The tests that share the file. */
     public interface Project {
@@ -56,18 +63,29 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
         }
 
         boolean accepts(String test, Case planned) {
-            return matches(text, name(test, planned));
+            return matches(withFault(), name(test, planned));
+        }
+
+        /** A kind stands for each fault. */
+        private String withFault() {
+            Matcher parts = WITH_KIND.matcher(text);
+            return parts.matches() ? parts.group(1) + ": *" + Objects.toString(parts.group(3), "") : text;
+        }
+
+        private boolean allows(FindKind kind) {
+            Matcher parts = WITH_KIND.matcher(text);
+            return !parts.matches() || parts.group(2).equals(kind.word());
         }
 
         /** An exploration chooses the second fault of a case only while it runs. */
         boolean mayAcceptPairThatBeginsWith(String test, Case first) {
-            return matches(text.replaceFirst(" then \\S+ at ", " at "), name(test, first));
+            return matches(withFault().replaceFirst(" then \\S+ at ", " at "), name(test, first));
         }
 
         private static boolean matches(String withStars, String name) {
             return MomentNames.comparable(name)
                     .matches(Stream.of(MomentNames.comparable(withStars).split("\\*", -1))
-                            .map(Pattern::quote)
+                            .map(MomentNames::pattern)
                             .collect(Collectors.joining(".*")));
         }
     }
@@ -99,7 +117,10 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
 
     private static String withoutReason(String line, String place) {
         String[] parts = line.split(BECAUSE, 2);
-        if (parts.length < 2 || parts[1].strip().equals(PLACEHOLDER) || !parts[0].matches(".+: .+ at .+")) {
+        if (parts.length < 2
+                || parts[1].strip().equals(PLACEHOLDER)
+                || !(parts[0].matches(".+: .+ at .+")
+                        || WITH_KIND.matcher(parts[0].strip()).matches())) {
             throw new IllegalArgumentException(
                     place + ": \"" + line + "\" (expected: \"" + VERSION + "\", or \"<test>: <fault> at <moment>"
                             + BECAUSE + PLACEHOLDER + "\", as a find prints it, with a reason)");
@@ -116,11 +137,13 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
         return test + ": " + planned.faults() + " at " + planned.moment();
     }
 
-    boolean has(String test, Case planned) {
-        return lines.stream().anyMatch(line -> line.accepts(test, planned));
+    boolean has(String test, Case planned, FindKind kind) {
+        return lines.stream().anyMatch(line -> line.accepts(test, planned) && line.allows(kind));
     }
 
-    String hint(String test, Case planned) {
-        return "To accept this find, add this line to " + file + ":\n" + name(test, planned) + BECAUSE + PLACEHOLDER;
+    String hint(String test, Case planned, FindKind kind) {
+        return "To accept this find, add this line to " + file + ":\n" + name(test, planned) + BECAUSE + PLACEHOLDER
+                + "\nOr, for each test and each fault that does this harm at this moment:\n*: " + kind.word() + " at "
+                + planned.moment() + BECAUSE + PLACEHOLDER;
     }
 }

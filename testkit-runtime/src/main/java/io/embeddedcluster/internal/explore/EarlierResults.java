@@ -3,12 +3,14 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Shard;
+import io.embeddedcluster.internal.explore.suite.OtherTests;
 import io.embeddedcluster.internal.host.RandomStreams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +24,13 @@ import java.util.stream.Collectors;
  *
  * @param rows by the name of the case
  * @param damage why the file could not be read
+ * @param others the tests of the present build, whose results change the order too
  */
-public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> damage) {
+public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> damage, Optional<OtherTests> others) {
+
+    private EarlierResults(Map<String, Summary.Row> rows, Optional<String> damage) {
+        this(rows, damage, Optional.empty());
+    }
 
     /** The results of a test that was never explored. */
     public static final EarlierResults NONE = new EarlierResults(Map.of(), Optional.empty());
@@ -46,9 +53,39 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
     }
 
     private static EarlierResults of(Summary summary) {
-        Map<String, Summary.Row> rows = new HashMap<>();
+        Map<String, Summary.Row> rows = new LinkedHashMap<>();
         summary.rows().forEach(row -> rows.put(row.name(), row));
         return new EarlierResults(rows, Optional.empty());
+    }
+
+    EarlierResults beside(OtherTests tests) {
+        return new EarlierResults(rows, damage, Optional.of(tests));
+    }
+
+    /** {@return a number that is lowest for a test with a find, then for a test that was never tried, and then for the oldest results} */
+    public int turnOfTest() {
+        if (rows.values().stream().anyMatch(row -> row.result().isFind())) {
+            return Integer.MIN_VALUE;
+        }
+        return -rows.values().stream()
+                .mapToInt(row -> triedAgo(row.name()))
+                .filter(ago -> ago > 0)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    /** {@return the rows for a build that has no time for the test, so that the next build still knows what was tried} */
+    List<Summary.Row> untried() {
+        return rows.values().stream()
+                .map(row -> new Summary.Row(
+                        row.name(),
+                        row.aims(),
+                        Result.NOT_TRIED,
+                        "",
+                        List.of(),
+                        "",
+                        SUSPICIOUS.contains(row.result()) ? 0 : triedAgo(row.name())))
+                .toList();
     }
 
     /** {@return the row of a case in the present exploration, which remembers when the case was tried last} */
@@ -60,12 +97,12 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
                 ended.failure(),
                 ended.notes(),
                 ended.signature(),
-                ended.result() == Result.NOT_TRIED ? triedAgo(planned) : 0);
+                ended.result() == Result.NOT_TRIED ? triedAgo(planned.name()) : 0);
     }
 
     /** {@return how many explorations before the present one the case was tried last; 0 if it was never tried} */
-    private int triedAgo(Case planned) {
-        Summary.Row row = rows.get(planned.name());
+    private int triedAgo(String name) {
+        Summary.Row row = rows.get(name);
         if (row == null || row.result() == Result.SPARED) {
             return 0;
         }
@@ -90,16 +127,18 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
                 .toList();
     }
 
-    /** {@return a number that is lowest for the cases that were never tried, and then for the oldest results} */
+    /** {@return a number that is lowest for the cases that were never tried, then for the cases of other tests, and then for the oldest results} */
     int turnOf(Case planned) {
-        return triedAgo(planned) == 0 ? Integer.MIN_VALUE : -triedAgo(planned);
+        boolean isShared = others.filter(tests -> tests.haveJudged(planned)).isPresent();
+        return triedAgo(planned.name()) == 0 ? Integer.MIN_VALUE + (isShared ? 1 : 0) : -triedAgo(planned.name());
     }
 
     /** A search learns a pair of faults only from the run of its first fault, so this case is suspicious too. */
     boolean wasSuspicious(Case planned) {
-        return rows.values().stream()
-                .filter(row -> SUSPICIOUS.contains(row.result()))
-                .anyMatch(
-                        row -> row.name().equals(planned.name()) || row.name().startsWith(planned.name() + Case.THEN));
+        return others.filter(tests -> tests.haveFailed(planned)).isPresent()
+                || rows.values().stream()
+                        .filter(row -> SUSPICIOUS.contains(row.result()))
+                        .anyMatch(row ->
+                                row.name().equals(planned.name()) || row.name().startsWith(planned.name() + Case.THEN));
     }
 }

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.run.Rehearsal;
 import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.run.Runs;
+import io.embeddedcluster.internal.explore.suite.Suite;
 import io.embeddedcluster.internal.moment.MomentCounter;
 import io.embeddedcluster.internal.report.Album;
 import io.embeddedcluster.internal.rest.Hold;
@@ -32,11 +33,13 @@ public record Exploration(
         Runner own,
         Optional<Workers> workers,
         EarlierResults earlier,
+        Suite suite,
         Consumer<String> progress) {
 
     /** Explores a test of a caller that has no workers and writes no file. Returns nothing if a run without faults has not passed. */
     public static Optional<Summary> summarize(ExplorationSpec spec, Runner runner) {
-        return new Exploration(spec, runner, Optional.empty(), EarlierResults.NONE, line -> {})
+        return new Exploration(
+                        spec, runner, Optional.empty(), EarlierResults.NONE, Suite.of(Optional.empty()), line -> {})
                 .run("")
                 .map(Explored::summary);
     }
@@ -47,7 +50,7 @@ public record Exploration(
      * @throws PlanException if the runs without faults give no cases
      */
     public Optional<Explored> run() {
-        return run(spec.test());
+        return suite.budget().spendOn(() -> run(spec.test()));
     }
 
     private Optional<Explored> run(String title) {
@@ -77,21 +80,21 @@ public record Exploration(
         Predicate<Case> isHarmless = planned -> warning.isEmpty() || !planned.isInSetUp();
         Plan plan = new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further())
                 .only(isHarmless.and(this::isWantedInShard));
-        progress.accept("Exploring " + spec.test() + ": a plan of "
-                + Summary.number(plan.cases().size(), "case") + ", "
-                + calibrated.way().words() + ", for up to " + spec.limit().toSeconds() + " s");
+        Duration limit = suite.budget().share(spec.limit(), suite.waitingCount());
+        progress.accept("Exploring " + spec.test() + ": " + calibrated.way().words() + ", for up to "
+                + limit.toSeconds() + " s");
         warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
         Hold hold = skipsTime ? Rehearsal.findHold(runs, calibrated.way().runner(), baselines) : Hold.NONE;
         Agenda agenda = new Agenda(
                 plan,
-                earlier,
+                earlier.beside(suite.others()),
                 runs.seed(),
                 (pair, second) -> (skipsTime || !second.needsSkippedTime())
                         && (second.isOnErrorPath() || !spec.endsWithPlan())
                         && isWanted(pair));
         Album album = new Album(calibrated.second().page());
         Search search = new Search(this, agenda, calibrated.way(), baselines.with(hold), runs, album, beginNanos);
-        search.run();
+        search.run(limit);
         List<Summary.Row> rows = Stream.of(
                         plan.cases().stream().map(planned -> earlier.row(planned, search.result(planned))),
                         agenda.beyondPlan().stream()

@@ -36,12 +36,20 @@ public final class Explored {
 
     /** {@return the result for a test that could not be explored} */
     public static Explored notAtAll(ExplorationSpec spec, String obstacle) {
+        return notAtAll(spec, obstacle, List.of());
+    }
+
+    private static Explored notAtAll(ExplorationSpec spec, String obstacle, List<Summary.Row> rows) {
         return new Explored(
-                new Summary(
-                        spec.test(), spec.shard(), 0, Duration.ZERO, List.of(), obstacle, List.of(), List.of(), false),
+                new Summary(spec.test(), spec.shard(), 0, Duration.ZERO, rows, obstacle, List.of(), List.of(), false),
                 new Album(Picture.NONE),
                 Map.of(),
                 Optional.empty());
+    }
+
+    /** {@return the result for a test that must wait for the next build} */
+    public static Explored postponed(ExplorationSpec spec, EarlierResults earlier) {
+        return notAtAll(spec, Summary.NO_TIME, earlier.untried());
     }
 
     /** {@return the same result for a test that has not asked for its exploration} */

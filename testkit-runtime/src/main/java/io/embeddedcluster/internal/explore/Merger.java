@@ -40,9 +40,11 @@ public final class Merger {
             throw new IllegalArgumentException(first.test() + " has the shards " + given
                     + " (expected: each shard from 1/" + count + " to " + count + "/" + count + " once)");
         }
-        List<Summary> hindered =
-                parts.stream().filter(part -> !part.obstacle().isEmpty()).toList();
-        if (!hindered.isEmpty() && hindered.size() < count) {
+        boolean hasExplored = parts.stream().anyMatch(part -> part.obstacle().isEmpty());
+        List<Summary> hindered = parts.stream()
+                .filter(part -> !part.obstacle().isEmpty() && !part.isPostponed())
+                .toList();
+        if (!hindered.isEmpty() && hasExplored) {
             throw new IllegalArgumentException(first.test() + " was not explored in shard "
                     + hindered.get(0).shard() + " (expected: a test that behaves alike in all jobs), because "
                     + hindered.get(0).obstacle());
@@ -53,7 +55,7 @@ public final class Merger {
                 parts.stream().mapToInt(Summary::runCount).sum(),
                 Collections.max(parts.stream().map(Summary::time).toList()),
                 withEachBugOnce(parts),
-                first.obstacle(),
+                hasExplored ? "" : hindered.stream().findFirst().orElse(first).obstacle(),
                 parts.stream()
                         .flatMap(part -> part.remarks().stream())
                         .distinct()

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.judge.Confirmation;
 import io.embeddedcluster.internal.explore.judge.Controls;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
@@ -17,6 +18,7 @@ import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.explore.run.Showing;
+import io.embeddedcluster.internal.explore.suite.OtherTests;
 import io.embeddedcluster.internal.report.Album;
 import io.embeddedcluster.internal.report.Picture;
 import java.time.Duration;
@@ -66,7 +68,7 @@ final class Search {
     private final Map<String, AssertionError> failuresOfWorkers = new LinkedHashMap<>();
     private Controls controls = new Controls(2, 0);
     private String firstFailureWithoutFault = "";
-    private Duration limit;
+    private Duration limit = Duration.ZERO;
     private long givenBackUntilNanos = System.nanoTime();
     private boolean isStopped;
 
@@ -87,11 +89,11 @@ final class Search {
         this.baselines = baselines;
         this.runs = runs;
         this.beginNanos = beginNanos;
-        // The start of the workers, and the ways that have failed, must not use up the time of the cases.
-        this.limit = exploration.spec().limit().plus(exploration.workers().isPresent() ? elapsed() : Duration.ZERO);
     }
 
-    void run() {
+    void run(Duration time) {
+        // The start of the workers, and the ways that have failed, must not use up the time of the cases.
+        limit = time.plus(exploration.workers().isPresent() ? elapsed() : Duration.ZERO);
         while (hasNextCase()) {
             // Even a test that is slower than the limit meets one fault.
             if (isStopped || (isTimeOver() && !(results.isEmpty() && open.isEmpty()))) {
@@ -105,6 +107,7 @@ final class Search {
         while (!open.isEmpty()) {
             judgeNext();
         }
+        results.forEach((planned, ended) -> exploration.suite().others().add(planned, ended.result()));
         // A test that cannot run side by side can have left a port or a file in a static field of its worker.
         if (way.place() != Way.Place.OWN_JVM && way.width() > 1) {
             exploration.workers().ifPresent(Workers::keep);
@@ -140,7 +143,8 @@ final class Search {
         makeRoomForOwnJvm();
         return exploration
                 .workers()
-                .filter(any -> way.place() != Way.Place.OWN_JVM && RunData.hasLeftovers())
+                .filter(workers ->
+                        way.place() != Way.Place.OWN_JVM && (RunData.hasLeftovers() || workers.haveTemporaryFiles()))
                 .map(workers -> workers.runner(false))
                 .orElse(exploration.own());
     }
@@ -150,7 +154,7 @@ final class Search {
     }
 
     private boolean isTimeOver() {
-        return elapsed().compareTo(limit) >= 0;
+        return elapsed().compareTo(limit) >= 0 || exploration.suite().budget().isSpent();
     }
 
     /** A fault that has shown a bug at a moment would show it again at other occurrences, and in each pair. */
@@ -304,15 +308,33 @@ final class Search {
             if (!confirmation.suspicion().isFind()) {
                 return confirm();
             }
-            if (exploration.spec().accepted().has(exploration.spec().test(), planned)) {
+            if (exploration
+                    .spec()
+                    .accepted()
+                    .has(exploration.spec().test(), planned, FindKind.of(runReport.record()))) {
                 return ending(Result.ACCEPTED);
             }
-            Result same = signatures.get(runReport.signature());
-            if (same != null) {
-                return ending(same);
+            Result suspicion = confirmation.suspicion();
+            OtherTests others = exploration.suite().others();
+            OtherTests.Bug bug = new OtherTests.Bug(
+                    exploration.spec().test(),
+                    planned,
+                    suspicion.category(),
+                    FindKind.of(runReport.record()),
+                    runReport.signature());
+            others.finderOf(bug)
+                    .filter(any -> signatures.putIfAbsent(bug.signature(), suspicion.again()) == null)
+                    .ifPresent(test -> remark("The case " + planned.name() + " fails like a find of " + test + "."));
+            JudgedCase judged = Optional.ofNullable(signatures.get(bug.signature()))
+                    .map(this::ending)
+                    .orElseGet(() -> {
+                        awaitOpenRuns();
+                        return confirm();
+                    });
+            if (judged.result().showsBug()) {
+                others.add(bug);
             }
-            awaitOpenRuns();
-            return confirm();
+            return judged;
         }
 
         private boolean bearsLostRequest() {
@@ -397,7 +419,7 @@ final class Search {
                     result,
                     confirmation,
                     when,
-                    spec.accepted().hint(spec.test(), planned),
+                    spec.accepted().hint(spec.test(), planned, FindKind.of(runReport.record())),
                     failsTest,
                     isTooLong,
                     album.withoutFaults());

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Shard;
+import io.embeddedcluster.internal.explore.suite.Budget;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ public record Summary(
 
     /** Stands between the failure of a case and the difference of its state. */
     static final String DIFFERENCE = " | At rest, ";
+
+    static final String NO_TIME = "the time of " + Budget.MINUTES
+            + " was over (expected: more minutes, or a further build that keeps the files for tools)";
 
     private static final int MOST_NOTES = 10;
 
@@ -75,6 +79,11 @@ public record Summary(
 
     /** {@return why the exploration fails a build although it has no such find} One shard may lack a judged case, because {@code merge} sees all of them. */
     public Optional<String> complaint(Failures failures) {
+        if (failures.hasUnexplored()
+                && !isPostponed()
+                && (!obstacle.isEmpty() || (isWithoutResult() && shard.equals(Shard.WHOLE)))) {
+            return whyUnexplored().map(reason -> title() + "not explored, because " + reason);
+        }
         if (!obstacle.isEmpty() || hasFinds(failures)) {
             return Optional.empty();
         }
@@ -102,6 +111,17 @@ public record Summary(
         return rows.stream().noneMatch(row -> row.result().isJudged());
     }
 
+    /** {@return whether the test must wait for the next build} */
+    public boolean isPostponed() {
+        return obstacle.equals(NO_TIME);
+    }
+
+    /** {@return the reason and the remedy, if no case was judged} */
+    public Optional<String> whyUnexplored() {
+        return Optional.of(obstacle.isEmpty() ? whyWithoutResult() : obstacle + ".")
+                .filter(any -> isWithoutResult());
+    }
+
     private String whyWithoutResult() {
         if (rows.stream().allMatch(row -> row.result() == Result.SPARED)) {
             return "no case could be judged, because none is left (expected: an application that sends requests of its own, and an except that does not leave out everything).";
@@ -110,7 +130,7 @@ public record Summary(
         return "no case could be judged: " + counts(rows) + "."
                 + (isUnreached
                         ? " If a table or a file survives a run, later runs can skip their work (expected: a @BeforeEach method that resets it)."
-                        : "");
+                        : " The section \"Not judged\" of docs/explore-results.md has the remedies.");
     }
 
     private static String counts(List<Row> some) {
@@ -153,7 +173,9 @@ public record Summary(
 
     private String firstLine() {
         long acceptedCount = count(Result.Category.ACCEPTED);
-        return title() + number(rows.size(), "case") + " in " + time.toSeconds() + " s: "
+        return title() + "judged "
+                + rows.stream().filter(row -> row.result().isJudged()).count() + " of " + number(rows.size(), "case")
+                + " in " + time.toSeconds() + " s: "
                 + count(Result.Category.PASSED) + " passed, "
                 + number(count(Result.Category.VIOLATION), "violation") + ", "
                 + number(count(Result.Category.DEADLINE), "deadline") + ", "
@@ -169,7 +191,8 @@ public record Summary(
         if (!obstacle.isEmpty() || isWithoutResult()) {
             return "Result: " + (obstacle.isEmpty() ? "no case could be judged." : "not explored.");
         }
-        return "Result: " + (findCount == 0 ? "no find" : number(findCount, "find")) + "."
+        String none = rows.stream().anyMatch(row -> row.result().showsBug()) ? "only finds of other tests" : "no find";
+        return "Result: " + (findCount == 0 ? none : number(findCount, "find")) + "."
                 + (openFailureCount() == 0
                         ? ""
                         : " The test has failed in " + number(openFailureCount(), "case")
@@ -189,7 +212,8 @@ public record Summary(
         return rows.stream().filter(row -> row.result().category() == category).count();
     }
 
-    static String number(long count, String noun) {
+    /** {@return a count with its noun} */
+    public static String number(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 

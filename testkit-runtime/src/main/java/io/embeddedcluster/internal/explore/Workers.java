@@ -28,6 +28,9 @@ public interface Workers {
     /** {@return what the runs so far have changed in databases, and the workers could not undo} */
     List<String> unrestored();
 
+    /** {@return whether a run has left files in its temporary folder} A run in the JVM of the test would meet the files of the ordinary test. */
+    boolean haveTemporaryFiles();
+
     /** Ends all workers, so that they keep no port and no file. The next run gets a new worker. */
     void discard();
 

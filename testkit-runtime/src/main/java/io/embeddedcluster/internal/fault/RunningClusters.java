@@ -1,9 +1,11 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * The clusters of this JVM that no annotation has declared, with the links and applications of {@code World.of}. An exploration finds them here.
@@ -47,6 +49,14 @@ public final class RunningClusters {
 
     /** Adds a member that has just started. */
     public static void add(Member member) {
+        try {
+            OtherRunners.check(
+                    JvmSettings::value,
+                    Stream.of(new Throwable().getStackTrace()).map(StackTraceElement::getClassName));
+        } catch (IllegalArgumentException | IllegalStateException refusal) {
+            member.cluster().close();
+            throw refusal;
+        }
         ALL.add(member);
         WATCHERS.forEach(watcher -> watcher.hasStarted(member));
     }

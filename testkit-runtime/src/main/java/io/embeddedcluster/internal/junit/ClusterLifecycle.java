@@ -34,6 +34,7 @@ abstract class ClusterLifecycle extends FailureReports
 
     @Override
     public void beforeEach(ExtensionContext context) {
+        EndedTest.noteBegin(context);
         if (!isInCharge(context)) {
             return;
         }

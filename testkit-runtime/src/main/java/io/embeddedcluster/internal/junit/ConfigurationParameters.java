@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.junit;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.suite.Budget;
+import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +27,7 @@ public final class ConfigurationParameters {
     static final String WORLD_SEED = "embeddedcluster.seed";
 
     /** Whether the testkit explores each ordinary test that has a cluster. */
-    static final String EXPLORE = "embeddedcluster.explore";
+    public static final String EXPLORE = "embeddedcluster.explore";
 
     /** Whether testkit-drop-in serves containers and {@code @EmbeddedKafka}. */
     public static final String DROP_IN = "embeddedcluster.dropIn";
@@ -96,6 +98,7 @@ public final class ConfigurationParameters {
                 ExplorationSpec.SECONDS,
                 ExplorationSpec.SHARD,
                 ExplorationSpec.ALSO,
+                Budget.MINUTES,
                 ExplorationSpec.EXCEPT,
                 ExplorationSpec.FAIL,
                 WorkerSettings.WORKERS,

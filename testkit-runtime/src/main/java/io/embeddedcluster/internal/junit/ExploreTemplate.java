@@ -44,7 +44,7 @@ public abstract class ExploreTemplate implements FaultTemplate {
 
     @Override
     public final Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        if (NestedRun.of(context).isPresent()) {
+        if (ExploreSwitch.isRepetition(context)) {
             return Stream.of(new WatchedInvocation(QuietRun.NAME));
         }
         FreshRuns runs = new FreshRuns(TestWorlds.declarations(context), context);
@@ -130,7 +130,10 @@ public abstract class ExploreTemplate implements FaultTemplate {
             try {
                 runs.replaceClustersOfOwner(0); // the application of an earlier test must not work beside the workers
                 exploration
-                        .run(this::begin, exploration.describe(true, UndeclaredRun.Mode.IGNORED))
+                        .run(
+                                this::begin,
+                                exploration.describe(true, UndeclaredRun.Mode.IGNORED),
+                                exploration.suite().withoutOthers())
                         .ifPresent(explored -> report(exploration, explored));
             } finally {
                 runs.replaceClustersOfOwner(0); // later tests must not meet an application that a fault has broken

@@ -8,21 +8,29 @@ import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.ResultFiles;
 import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.suite.Budget;
+import io.embeddedcluster.internal.explore.suite.Suite;
 import io.embeddedcluster.internal.junit.spelling.TestsOnClassPath;
 import io.embeddedcluster.internal.overview.NewExplorations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The exploration of one test of JUnit, with its settings, its workers and its files. It serves {@code @ExploreTest} and the switch alike. */
-record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSettings workers) {
+record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSettings workers, Suite suite) {
+
+    private static final Map<Optional<String>, Suite> OF_JVM = new ConcurrentHashMap<>();
+    private static volatile boolean sharesSuiteInJvm;
+
     /** These properties describe one JVM, and not its tests. */
     private static final Set<String> NOT_COPIED = Set.of("sun.java.command", "jdk.boot.class.path.append");
 
@@ -38,7 +46,22 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
                 attributes.also(),
                 parallelism,
                 acceptedFinds(test).of(new TestsOnClassPath(test.getRequiredTestClass())));
-        return new JunitExploration(test, spec, WorkerSettings.of(key -> setting(test, key)));
+        return new JunitExploration(test, spec, WorkerSettings.of(key -> setting(test, key)), suiteOf(test));
+    }
+
+    /** A build with several forks starts JUnit again for each class. */
+    static void shareSuiteInJvm() {
+        sharesSuiteInJvm = true;
+    }
+
+    private static Suite suiteOf(ExtensionContext test) {
+        Optional<String> minutes = setting(test, Budget.MINUTES);
+        Suite first = Suite.of(minutes);
+        return sharesSuiteInJvm
+                ? OF_JVM.computeIfAbsent(minutes, any -> first)
+                : Objects.requireNonNull(test.getRoot()
+                        .getStore(ExtensionContext.Namespace.create(Suite.class))
+                        .getOrComputeIfAbsent(Suite.class, any -> first, Suite.class));
     }
 
     private static AcceptedFinds acceptedFinds(ExtensionContext test) {
@@ -74,16 +97,21 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
     }
 
     /** As {@link Exploration#run}. */
-    Optional<Explored> run(Runner own, WorkerOrders.ExploredTest described) {
+    Optional<Explored> run(Runner own, WorkerOrders.ExploredTest described, Suite place) {
         return new Exploration(
                         spec,
                         own,
                         workers.hasWorkers()
                                 ? Optional.of(new JunitWorkers(test, workers, described))
                                 : Optional.empty(),
-                        EarlierResults.read(files(), spec.shard()),
+                        earlier(),
+                        place,
                         System.out::println)
                 .run();
+    }
+
+    EarlierResults earlier() {
+        return EarlierResults.read(files(), spec.shard());
     }
 
     private ResultFiles files() {

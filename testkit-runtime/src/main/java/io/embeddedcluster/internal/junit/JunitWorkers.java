@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.junit.WorkerOrders.Executed;
+import io.embeddedcluster.internal.store.FixedPorts;
 import io.embeddedcluster.internal.worker.WorkerCommand;
 import io.embeddedcluster.internal.worker.WorkerJvm;
 import io.embeddedcluster.internal.worker.WorkerLostException;
@@ -47,6 +48,8 @@ final class JunitWorkers implements Workers {
     private final Set<WorkerJvm> busy = ConcurrentHashMap.newKeySet();
     private final AtomicReference<String> againstJumps = new AtomicReference<>("");
     private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
+    private List<Runnable> lentPorts = List.of();
+    private volatile boolean haveTemporaryFiles;
 
     JunitWorkers(ExtensionContext context, WorkerSettings settings, WorkerOrders.ExploredTest test) {
         this.context = context;
@@ -102,6 +105,7 @@ final class JunitWorkers implements Workers {
     }
 
     private CompletableFuture<Outcome> begin(WorkerCommand command, Execute order, CountDownLatch meeting) {
+        borrowPorts(command);
         CompletableFuture<Outcome> end;
         try {
             Optional<WorkerJvm> warm =
@@ -120,6 +124,18 @@ final class JunitWorkers implements Workers {
         return end.whenComplete((outcome, problem) -> meeting.countDown());
     }
 
+    /** No other test runs beside the exploration of an undeclared cluster. An idle worker of another kind would keep the ports. */
+    private void borrowPorts(WorkerCommand command) {
+        if (!lentPorts.isEmpty()
+                && busy.isEmpty()
+                && idle.stream().anyMatch(worker -> !worker.command().equals(command))) {
+            discard();
+        }
+        if (lentPorts.isEmpty() && test.undeclared() != UndeclaredRun.Mode.IGNORED) {
+            lentPorts = FixedPorts.lend();
+        }
+    }
+
     private Outcome execute(WorkerJvm worker, Execute order, CountDownLatch meeting) {
         Duration limit = order.run().limit();
         boolean isUsable = false;
@@ -132,6 +148,9 @@ final class JunitWorkers implements Workers {
             Executed executed = (Executed) answer;
             againstJumps.compareAndSet("", executed.obstacle());
             unrestored.addAll(executed.unrestored());
+            if (executed.hasTemporaryFiles()) {
+                haveTemporaryFiles = true;
+            }
             if (executed.outcome().report().isPresent()) {
                 printOutput(order.run(), worker, List.of());
             }
@@ -182,11 +201,19 @@ final class JunitWorkers implements Workers {
     }
 
     @Override
+    public boolean haveTemporaryFiles() {
+        return haveTemporaryFiles;
+    }
+
+    @Override
     public void discard() {
         List<WorkerJvm> all = Stream.concat(idle.stream(), busy.stream()).toList();
         idle.clear();
         busy.clear();
         WorkerPool.SHARED.end(all);
+        List<Runnable> returns = lentPorts;
+        lentPorts = List.of();
+        returns.forEach(Runnable::run);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.run.QuietRun;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.junit.platform.AutoDetection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

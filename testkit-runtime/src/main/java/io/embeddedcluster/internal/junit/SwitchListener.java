@@ -1,6 +1,10 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.suite.Budget;
+import io.embeddedcluster.internal.junit.platform.AutoDetection;
+import io.embeddedcluster.internal.junit.platform.BuildTool;
+import io.embeddedcluster.internal.worker.BuildConsole;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
@@ -20,16 +24,20 @@ public final class SwitchListener implements TestExecutionListener {
         if (isOn) {
             AutoDetection.enable(AutoDetection.parametersOf(plan));
         }
+        if ((isOn || JvmSettings.value(Budget.MINUTES).isPresent())
+                && (BuildTool.MAVEN.isCaller() || BuildTool.GRADLE.isCaller())) {
+            JunitExploration.shareSuiteInJvm();
+        }
     }
 
     @Override
     public void testPlanExecutionFinished(TestPlan plan) {
         if (isOn && plan.containsTests() && !ExploreSwitch.hasHadCandidate()) {
-            System.out.println(
+            BuildConsole.print(
                     "The switch " + ConfigurationParameters.EXPLORE + " has explored nothing, because "
                             + (UndeclaredClusters.hasSeenTest()
-                                    ? "it has seen no test method use a cluster of the testkit (expected: an annotation such as @EmbeddedCluster, a builder, or a container or @EmbeddedKafka that testkit-drop-in serves)."
-                                            + " It sees no request before the test method, and no cluster in another class loader. For a @QuarkusTest, name the modules of the testkit in quarkus.class-loading.parent-first-artifacts."
+                                    ? "it has seen no test use a cluster of the testkit (expected: an annotation such as @EmbeddedCluster, a builder, or a container or @EmbeddedKafka that testkit-drop-in serves)."
+                                            + " It sees no cluster in another class loader. If a @QuarkusTest uses a builder, name its module and testkit-runtime in quarkus.class-loading.parent-first-artifacts."
                                     : "it has seen no test (expected: tests of JUnit Jupiter, in a build that does not set junit.jupiter.extensions.autodetection.enabled to false)."));
         }
     }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.run.RunData;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -37,12 +38,30 @@ public final class UndeclaredClusters extends FailureReports
         if (ExploreSwitch.isOn(context)) {
             hasSeenTest = true;
             ExploreSwitch unusedReserved = ExploreSwitch.around(context);
+            UsedClusters.watchSetUp(context);
         }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
         RunData.saveNewStores();
+        watchSetUp(context);
+        EndedTest.noteBegin(context);
+    }
+
+    /** With {@code Lifecycle.PER_CLASS}, the application starts before {@link #beforeAll}. */
+    @Override
+    public <T> T interceptTestClassConstructor(
+            Invocation<T> constructor, ReflectiveInvocationContext<Constructor<T>> which, ExtensionContext context)
+            throws Throwable {
+        watchSetUp(context);
+        return constructor.proceed();
+    }
+
+    private static void watchSetUp(ExtensionContext context) {
+        if (ExploreSwitch.isOn(context)) {
+            UsedClusters.watchSetUp(context);
+        }
     }
 
     @Override

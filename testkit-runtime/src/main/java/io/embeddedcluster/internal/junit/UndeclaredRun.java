@@ -37,6 +37,8 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
         IGNORED,
         /** Only the clusters that start during the run, and the automatic links. */
         ONLY_NEW,
+        /** The same for a test that uses no cluster, so that the link of a database can be its whole world. */
+        DATABASES,
         /** Also the lasting clusters. A new cluster stands in for each of them that allows it. */
         RENEWED,
         /** Also the lasting clusters, with the data of earlier runs. */
@@ -97,7 +99,9 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
 
     private void begin() {
         List<Member> earlier = RunningClusters.all().stream()
-                .filter(member -> mode != Mode.ONLY_NEW || member.engine().isAutomatic())
+                .filter(member -> mode == Mode.RENEWED
+                        || mode == Mode.KEPT
+                        || member.engine().isAutomatic())
                 .toList();
         afterRun.add(RunningClusters.watch(this));
         for (Member member : earlier) {
@@ -113,6 +117,11 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     /** {@return whether the run that shows a find can use a cluster that an ordinary test has started} */
     public boolean keepsClusters() {
         return mode == Mode.KEPT;
+    }
+
+    /** {@return whether the test uses databases, and no cluster} */
+    public boolean hasOnlyDatabases() {
+        return mode == Mode.DATABASES;
     }
 
     /** {@return the seed for the clusters of the run; 0 for any seed} */
@@ -184,7 +193,8 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     private void join(Member member) {
         if (world.isPresent()) {
             world.get().join(member);
-        } else if (!member.isLink()) {
+        } else if (!member.isLink()
+                || (mode == Mode.DATABASES && member.engine().isAutomatic())) {
             JoinedWorld own = new JoinedWorld(List.of(member.cluster()), List.of());
             afterTest.add(own::close);
             world = Optional.of(own);

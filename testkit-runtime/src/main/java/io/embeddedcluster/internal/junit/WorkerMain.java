@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.worker.Leftovers;
 import io.embeddedcluster.internal.worker.ParentJvm;
 import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.worker.TemporaryFolders;
 import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ final class WorkerMain {
 
     private final ParentJvm parent = new ParentJvm();
     private final Leftovers leftovers = new Leftovers();
+    private final TemporaryFolders folders = new TemporaryFolders();
     private final StoreWatch stores = StoreWatch.ofWorker();
     private final Properties ownProperties = (Properties) System.getProperties().clone();
     private final Map<String, Optional<String>> parameters = new ConcurrentHashMap<>();
@@ -125,6 +127,7 @@ final class WorkerMain {
                 // Spring reads the seed before any extension can give it.
                 System.setProperty(ConfigurationParameters.WORLD_SEED, Long.toString(execute.seed()));
             }
+            folders.beginRun();
             storesOfRun = execute.run().watchStores(stores);
             Thread main = Thread.currentThread();
             alarm = Optional.of(alarms.schedule(
@@ -175,7 +178,8 @@ final class WorkerMain {
                 outcome.with(storesOfRun.get()),
                 SkippedTime.takeObstacle(),
                 leftovers.spoilWorker(),
-                RunData.takeUnrestored()));
+                RunData.takeUnrestored(),
+                folders.endRun()));
     }
 
     /** JUnit wraps the failure of a resource that it closes, or adds it to an earlier failure. */

@@ -39,7 +39,8 @@ final class WorkerOrders {
      * @param isSpoiled whether the worker must not execute another run
      * @param unrestored what the run has changed in databases for good
      */
-    record Executed(Outcome outcome, String obstacle, boolean isSpoiled, List<String> unrestored)
+    record Executed(
+            Outcome outcome, String obstacle, boolean isSpoiled, List<String> unrestored, boolean hasTemporaryFiles)
             implements Serializable {}
 
     /** The answer of a worker whose run has not ended in skipped time either. */

@@ -15,12 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Counts the moments of one run without faults. Threading: any thread. */
 public final class MomentCounter implements Moments.Listener, AutoCloseable {
@@ -33,6 +35,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private static final class Tally {
         private final Occurrence first;
+        private final Map<String, Tally> withNumbers = new LinkedHashMap<>();
         private final Map<FaultType.Side, Integer> counts = new EnumMap<>(FaultType.Side.class);
 
         /** By the number of the call. */
@@ -148,6 +151,14 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private static void countEachSubject(
             Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence) {
         occurrence.subjects().stream().map(naming).distinct().forEach(name -> count(tallies, name, occurrence));
+        occurrence.subjects().stream()
+                .map(subject ->
+                        Map.entry(naming.apply(subject), occurrence.withNumbers(naming.apply(subject), subject)))
+                .filter(names ->
+                        tallies.containsKey(names.getKey()) && names.getKey().contains("#"))
+                .distinct()
+                .forEach(names -> count(
+                        Objects.requireNonNull(tallies.get(names.getKey())).withNumbers, names.getValue(), occurrence));
     }
 
     private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence) {
@@ -223,11 +234,17 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                             isOfApplication.test(tally.first))));
             return counts;
         };
+        Map<String, Map<String, MomentCounts.Count>> withNumbers = new HashMap<>();
+        Stream.of(bySubject, ofAnyClient)
+                .flatMap(tallies -> tallies.entrySet().stream())
+                .filter(tally -> tally.getValue().withNumbers.size() <= MomentCounts.MOST_SUBJECTS)
+                .forEach(tally -> withNumbers.put(tally.getKey(), copy.apply(tally.getValue().withNumbers)));
         return new MomentCounts(
                 copy.apply(bySubject),
                 copy.apply(ofAnyClient),
                 copy.apply(wide),
                 copy.apply(widest),
+                withNumbers,
                 stepCount,
                 readers.sources(),
                 List.copyOf(lists),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 /**
  * The moments of one run without faults, under four kinds of names, from the most exact to the widest. A worker sends this record to the test's JVM.
  *
+ * @param withNumbers for a name with a subject, the few moments that differ only in the numbers of this subject
  * @param stepCount the number of answers and effects; the counts are complete only up to {@link MomentCounter#MOST_STEPS}
  * @param sources the topics and queues from which a client has received messages
  * @param lists the lists that have got an effect
@@ -26,6 +28,7 @@ public record MomentCounts(
         Map<String, Count> ofAnyClient,
         Map<String, Count> wide,
         Map<String, Count> widest,
+        Map<String, Map<String, Count>> withNumbers,
         long stepCount,
         List<String> sources,
         List<String> lists,
@@ -34,7 +37,7 @@ public record MomentCounts(
         implements Serializable {
 
     /** If one kind of request of one client has more subjects, all of them are one moment. */
-    private static final int MOST_SUBJECTS = 6;
+    static final int MOST_SUBJECTS = 6;
 
     /** The parts of a {@link FaultType} that a plan needs. */
     public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits)
@@ -168,10 +171,10 @@ public record MomentCounts(
         List<String> inBoth =
                 exactNames.stream().filter(other.bySubject::containsKey).toList();
         if (ofAnySubject.isStatement() && !inBoth.isEmpty()) {
-            return withoutReadings(inBoth, bySubject, other.bySubject);
+            return withoutReadings(inBoth, MomentCounts::bySubject, other);
         }
         if (areShared(exactNames, other.bySubject)) {
-            return withoutReadings(exactNames, bySubject, other.bySubject);
+            return withoutReadings(exactNames, MomentCounts::bySubject, other);
         }
         if (other.wide.containsKey(name)) {
             return Stream.of(least(ofAnySubject, other.wide))
@@ -182,7 +185,7 @@ public record MomentCounts(
                 .distinct()
                 .toList();
         return areShared(withoutClient, other.ofAnyClient)
-                ? withoutReadings(withoutClient, ofAnyClient, other.ofAnyClient)
+                ? withoutReadings(withoutClient, MomentCounts::ofAnyClient, other)
                 : Stream.ofNullable(widest.get(ofAnySubject.widestName())).map(count -> least(count, other.widest));
     }
 
@@ -192,12 +195,20 @@ public record MomentCounts(
                 && others.keySet().containsAll(names);
     }
 
-    private static Stream<Moment> withoutReadings(
-            List<String> names, Map<String, Count> own, Map<String, Count> others) {
-        return names.stream()
-                .flatMap(name -> Stream.ofNullable(own.get(name)))
-                .filter(count -> !count.isReadingOfTest())
-                .map(count -> least(count, others));
+    /** A subject keeps its numbers if both runs have the same numbers. But a longer number, such as a port, can differ in the next JVM. So it stays only if it tells two subjects apart. */
+    private Stream<Moment> withoutReadings(
+            List<String> names, Function<MomentCounts, Map<String, Count>> level, MomentCounts other) {
+        return names.stream().flatMap(name -> {
+            Map<String, Count> exact = withNumbers.getOrDefault(name, Map.of());
+            Map<String, Count> ofOther = other.withNumbers.getOrDefault(name, Map.of());
+            boolean areSteady = exact.keySet().equals(ofOther.keySet())
+                    && exact.keySet().stream().anyMatch(each -> exact.size() > 1 || !each.matches(".*\\d\\d.*"));
+            return (areSteady
+                            ? exact.values().stream()
+                            : Stream.ofNullable(level.apply(this).get(name)))
+                    .filter(count -> !count.isReadingOfTest())
+                    .map(count -> least(count, areSteady ? ofOther : level.apply(other)));
+        });
     }
 
     /** {@return the moment with the smaller counts of both runs} */

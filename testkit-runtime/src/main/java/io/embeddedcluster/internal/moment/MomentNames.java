@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.moment;
 
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes keys and client ids so that they can stand in Java code and in a command line. */
 public final class MomentNames {
@@ -12,6 +14,7 @@ public final class MomentNames {
     /** A decoder leaves the replacement character for bytes that are no UTF-8. */
     private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\x{FFFD}]+");
 
+    private static final String SHORT_NUMBER = "\\d{1,7}";
     private static final String BYTES = "[bytes]";
     private static final String CUT = "[...]";
     private static final int MOST_CHARS = 80;
@@ -20,7 +23,31 @@ public final class MomentNames {
 
     /** {@return a name without the parts that differ between two runs} Such a part can also be binary, as the length of a serialized key is. */
     static String general(String name) {
-        return readable(GENERATED.matcher(name).replaceAll("#")).replaceAll("[\"\\\\]", "?");
+        return quotable(GENERATED.matcher(name).replaceAll("#"));
+    }
+
+    /**
+     * Returns a {@link #general} name that keeps its short numbers.
+     *
+     * @param isData whether only numbers inside of a word stay, because the keys of all orders are one moment
+     */
+    static String exact(String name, boolean isData) {
+        String kept = GENERATED.matcher(name).replaceAll(part -> {
+            boolean isInWord = part.end() < name.length() && Character.isLetter(name.charAt(part.end()));
+            return part.group().matches(SHORT_NUMBER) && (isInWord || !isData) ? part.group() : "#";
+        });
+        return kept.length() > MOST_CHARS ? general(name) : quotable(kept);
+    }
+
+    private static String quotable(String name) {
+        return readable(name).replaceAll("[\"\\\\]", "?");
+    }
+
+    /** {@return a regular expression for a text of a user, in which {@code #} also stands for the number of an {@link #exact} name} */
+    public static String pattern(String text) {
+        return Stream.of(text.split("#", -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining("(?:#|" + SHORT_NUMBER + ")"));
     }
 
     /** {@return a name with a mark for its binary parts, and for an end that is cut off} */
@@ -45,6 +72,9 @@ public final class MomentNames {
     /** {@return whether the name of a moment has a part that a user has written in either form} */
     public static boolean contains(String moment, String part) {
         return moment.contains(part)
-                || (!part.contains(CUT) && comparable(moment).contains(comparable(part)));
+                || (!part.contains(CUT)
+                        && Pattern.compile(pattern(comparable(part)))
+                                .matcher(comparable(moment))
+                                .find());
     }
 }

@@ -34,6 +34,7 @@ public record Occurrence(
         Caller caller) {
 
     private static final int MOST_SUBJECTS = 8;
+    private static final Set<String> KINDS_OF_DATA = Set.of("key", "znode", "lock");
     private static final String ANY_CLIENT = " by any client";
 
     /** Makes an occurrence whose caller is not known. */
@@ -127,6 +128,12 @@ public record Occurrence(
         return instance.isPresent() ? name(subject) : withSubject(subject) + ANY_CLIENT;
     }
 
+    /** {@return one of the two names of the moment with this subject, but with the numbers of the subject} */
+    String withNumbers(String name, RequestSubject subject) {
+        return withSubject(subject, text -> MomentNames.exact(text, KINDS_OF_DATA.contains(subject.kind())))
+                + name.substring(withSubject(subject).length());
+    }
+
     private String withSubject(RequestSubject subject) {
         return withSubject(subject, MomentNames::general);
     }
@@ -162,7 +169,10 @@ public record Occurrence(
         return moment.startsWith(request.api())
                 && (moment.equals(widestName())
                         || isOf(moment, MomentNames::general)
-                        || isOf(moment, MomentNames::unmarked));
+                        || isOf(moment, MomentNames::unmarked)
+                        || subjects().stream()
+                                .anyMatch(subject -> Stream.of(name(subject), nameForAnyClient(subject))
+                                        .anyMatch(name -> moment.equals(withNumbers(name, subject)))));
     }
 
     private boolean isOf(String moment, UnaryOperator<String> form) {

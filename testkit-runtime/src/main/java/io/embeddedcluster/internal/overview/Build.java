@@ -104,7 +104,11 @@ record Build(Path folder, long id, Instant begin) {
                                 .isPresent())
                         .collect(Collectors.toCollection(TreeSet::new));
                 if (!files.isEmpty()) {
-                    lines.addAll(overview(files, since).publish(folder, id, job));
+                    Overview all = overview(files, since);
+                    lines.addAll(
+                            new ClosingLines((isOneRunOfMaven() ? all : overview(Set.copyOf(own), since)).summaries())
+                                    .lines());
+                    lines.addAll(all.publish(folder, id, job));
                 }
                 return files.stream().map(file -> file + "\n").collect(Collectors.joining());
             });
@@ -112,6 +116,14 @@ record Build(Path folder, long id, Instant begin) {
             lines.add("The page of all explorations could not be written: " + e);
         }
         return lines;
+    }
+
+    /** A daemon or an IDE outlives its builds, so its list can have the explorations of earlier builds. */
+    private boolean isOneRunOfMaven() {
+        return ProcessHandle.of(id)
+                .flatMap(tool -> tool.info().commandLine())
+                .filter(line -> line.contains("classworlds.launcher") && !line.contains("mvnd"))
+                .isPresent();
     }
 
     private static Optional<Instant> timeOf(Path file) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.overview;
 
+import io.embeddedcluster.internal.worker.BuildConsole;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
@@ -11,6 +12,6 @@ public final class BuildListener implements TestExecutionListener {
 
     @Override
     public void testPlanExecutionFinished(TestPlan plan) {
-        NewExplorations.publish().forEach(System.out::println);
+        NewExplorations.publish().forEach(BuildConsole::print);
     }
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.overview;
 
+import static io.embeddedcluster.internal.explore.Summary.number;
+
 import io.embeddedcluster.internal.explore.Summary;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Result.Category;
@@ -132,7 +134,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
         return distinctCount.apply(Result::isJudged) + " of " + distinctCount.apply(any -> true);
     }
 
-    private static long count(Summary summary, Predicate<Result> isCounted) {
+    static long count(Summary summary, Predicate<Result> isCounted) {
         return summary.rows().stream()
                 .map(Summary.Row::result)
                 .filter(isCounted)
@@ -140,7 +142,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
     }
 
     /** {@return the name of a test without its package} */
-    private static String name(Summary summary) {
+    static String name(Summary summary) {
         return summary.test().replaceFirst("^([a-z_]\\w*\\.)+(?=[A-Z])", "")
                 + (summary.shard().equals(Shard.WHOLE) ? "" : ", shard " + summary.shard());
     }
@@ -152,10 +154,6 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     private static String html(Link link) {
         return "<a href=\"" + link.address().replace("&", "&amp;") + "\">" + escaped(link.text()) + "</a>";
-    }
-
-    private static String number(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     private static String escaped(String text) {

@@ -18,6 +18,7 @@ enum Origin {
     private static final Pattern OWNER = Pattern.compile(
             "\\w+\\.((github|gitlab|bitbucket|apache|eclipse|springframework|google|co|com|org|gov|ac)\\.)?+\\w+\\.");
 
+    private static final String OF_TESTKIT = "io.embeddedcluster.";
     private static final Pattern FOR_TESTS = Pattern.compile("(?i)test|fixture|mock");
 
     /** The part of a location that follows the name of the module, with Maven, Gradle and IntelliJ. */
@@ -30,8 +31,13 @@ enum Origin {
         if (location.equals(ofTest)) {
             return TEST;
         }
+        // Failsafe tests the jar of the module, whatever its name is.
+        if (location.matches(Pattern.quote(module(ofTest)) + "/target/[^/]+(?<!-tests)\\.jar")
+                && !type.getName().startsWith(OF_TESTKIT)) {
+            return MAIN;
+        }
         boolean isOfProject = location.endsWith("/") || (!location.isEmpty() && haveSameOwner(type, test));
-        if (!isOfProject || type.getName().startsWith("io.embeddedcluster.")) {
+        if (!isOfProject || type.getName().startsWith(OF_TESTKIT)) {
             return LIBRARY;
         }
         String module = module(location);

@@ -19,7 +19,8 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
 
     private static final Pattern NOT_LASTING = Pattern.compile("|jdbc:sqlite:|jdbc:tc:.*|.*(:mem:|:memory:).*");
     private static final Pattern LOCAL_PORT = Pattern.compile("//(?:localhost|127\\.0\\.0\\.1|\\[::1]):(\\d{1,5})");
-    private static final Pattern OWN_TEMPORARY_FILE = Pattern.compile("embedded-(cluster|jms)-.*");
+    private static final Pattern OWN_TEMPORARY_FILE =
+            Pattern.compile("[/\\\\]embedded-(cluster|jms)-[^/\\\\]*\\p{XDigit}{6}");
 
     /** The kinds of stores. */
     public enum Kind {
@@ -54,11 +55,7 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
     /** {@return the file at a path; empty if it is gone, or if it is a temporary file of the testkit} */
     static Optional<ForeignStore> file(String path) {
         Path file = Path.of(path).toAbsolutePath().normalize();
-        Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
-        boolean isOwn = file.startsWith(temporary)
-                && OWN_TEMPORARY_FILE
-                        .matcher(temporary.relativize(file).toString())
-                        .matches();
+        boolean isOwn = OWN_TEMPORARY_FILE.matcher(file.toString()).find();
         return isOwn || !Files.isRegularFile(file)
                 ? Optional.empty()
                 : Optional.of(new ForeignStore(Kind.FILE, file.toString()));

@@ -94,6 +94,7 @@ public record WorkerCommand(String mainClass, List<String> classPath, boolean sk
             words.add(REPEATED_STARTS);
         }
         words.addAll(inherited);
+        words.add("-D" + TemporaryFolders.PARENT + "=" + folder.toAbsolutePath());
         Path agent = agent(folder.resolve("agent.jar"));
         words.addAll(List.of("-Xbootclasspath/a:" + agent, "-javaagent:" + agent + (skipsTime ? "" : "=calls")));
         words.addAll(

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.worker;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -101,11 +100,6 @@ public final class WorkerPool {
     private synchronized void endAll() {
         idle.addAll(taken);
         end(idle);
-        for (Path folder : folders.values()) {
-            for (File file : Optional.ofNullable(folder.toFile().listFiles()).orElse(new File[0])) {
-                boolean unusedIsDeleted = file.delete();
-            }
-            boolean unusedIsDeleted = folder.toFile().delete();
-        }
+        folders.values().forEach(folder -> TemporaryFolders.delete(folder.toFile()));
     }
 }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.io.ByteArrayInputStream;
@@ -40,25 +41,59 @@ class AcceptedFindsTest {
     void firstVersionAcceptsOnlyItsFindsHoweverAnEditorHasSavedIt(Charset charset) throws IOException {
         AcceptedFinds finds = read("\uFEFF" + VERSION_1.replace("\n", " \r\n"), charset);
 
-        assertThat(finds.has(TEST, planned("lose-answer", "INCR of key größe"))).isTrue();
-        assertThat(finds.has("other.Test#mails", planned("kill-instance-before", "EFFECT mailed by mailer")))
+        assertThat(finds.has(TEST, planned("lose-answer", "INCR of key größe"), FindKind.LOST))
                 .isTrue();
-        assertThat(finds.has(TEST, planned("close-after", "INCR of key größe"))).isFalse();
-        assertThat(finds.has(TEST + "Twice", planned("lose-answer", "INCR of key größe")))
+        assertThat(finds.has(
+                        "other.Test#mails", planned("kill-instance-before", "EFFECT mailed by mailer"), FindKind.LOST))
+                .isTrue();
+        assertThat(finds.has(TEST, planned("close-after", "INCR of key größe"), FindKind.LOST))
+                .isFalse();
+        assertThat(finds.has(TEST + "Twice", planned("lose-answer", "INCR of key größe"), FindKind.LOST))
                 .isFalse();
     }
 
     @Test
     void printedLineWorksOnlyWithAReason() throws IOException {
         Case planned = planned("lose-answer", "INCR of key #");
-        String line = AcceptedFinds.NONE.hint(TEST, planned).lines().toList().get(1);
+        String line = AcceptedFinds.NONE
+                .hint(TEST, planned, FindKind.LOST)
+                .lines()
+                .toList()
+                .get(1);
 
         assertThat(read(line.replace("<your reason>", "it is rare"), StandardCharsets.UTF_8)
-                        .has(TEST, planned))
+                        .has(TEST, planned, FindKind.LOST))
                 .isTrue();
         Stream.of(line, line.replace(" <your reason>", ""), "version 2", "anything because why not")
                 .forEach(text -> assertThatIllegalArgumentException()
                         .isThrownBy(() -> read("\n" + text, StandardCharsets.UTF_8))
                         .withMessageStartingWith("finds.txt, line 2: "));
+    }
+
+    @Test
+    void kindAcceptsEachFaultWithThisHarmAndNoOtherHarm() throws IOException {
+        String printed = AcceptedFinds.NONE
+                .hint(TEST, planned("lose-answer", "ACK"), FindKind.DOUBLED)
+                .lines()
+                .toList()
+                .get(3);
+        AcceptedFinds finds = read(
+                printed.replace("<your reason>", "rare") + "\nshop.MailTest#*: lost because we may",
+                StandardCharsets.UTF_8);
+
+        assertThat(finds.has("other.Test#mails", planned("outage", "ACK"), FindKind.DOUBLED))
+                .isTrue();
+        assertThat(finds.has(TEST, planned("outage", "ACK"), FindKind.LOST)).isFalse();
+        assertThat(finds.has(TEST, planned("outage", "PUBLISH"), FindKind.DOUBLED))
+                .isFalse();
+        assertThat(finds.has("shop.MailTest#mails[2]", planned("outage", "PUBLISH"), FindKind.LOST))
+                .isTrue();
+    }
+
+    @Test
+    void nameWithoutItsNumbersStillFits() throws IOException {
+        assertThat(read(TEST + ": outage at PRODUCE of topic e#e-# because it is rare", StandardCharsets.UTF_8)
+                        .has(TEST, planned("outage", "PRODUCE of topic e2e-1000"), FindKind.LOST))
+                .isTrue();
     }
 }

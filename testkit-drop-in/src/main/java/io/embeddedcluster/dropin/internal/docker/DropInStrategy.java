@@ -103,15 +103,21 @@ public final class DropInStrategy extends DockerClientProviderStrategy {
 
     private static synchronized DockerClient sharedClient() {
         if (client == null) {
-            Optional<RealDocker> real = RealDocker.find();
-            client = DockerClientImpl.getInstance(
-                    real.map(RealDocker::config)
-                            .orElseGet(() -> DefaultDockerClientConfig.createDefaultConfigBuilder()
-                                    .withDockerHost(NOWHERE.toString())
-                                    .withDockerTlsVerify(false)
-                                    .build()),
-                    new DockerApi(real));
+            client = SharedServers.strategy()
+                    .map(DockerClientProviderStrategy::getDockerClient)
+                    .orElseGet(DropInStrategy::newClient);
         }
         return client;
+    }
+
+    private static DockerClient newClient() {
+        Optional<RealDocker> real = RealDocker.find();
+        return DockerClientImpl.getInstance(
+                real.map(RealDocker::config)
+                        .orElseGet(() -> DefaultDockerClientConfig.createDefaultConfigBuilder()
+                                .withDockerHost(NOWHERE.toString())
+                                .withDockerTlsVerify(false)
+                                .build()),
+                new DockerApi(real));
     }
 }

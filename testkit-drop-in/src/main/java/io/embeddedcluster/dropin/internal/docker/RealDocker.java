@@ -34,7 +34,7 @@ record RealDocker(DockerClientProviderStrategy strategy, DockerClientImpl client
     /** Testcontainers logs an error if its own search fails, so it searches only if a Docker is reachable. */
     private static Optional<RealDocker> search() {
         List<DockerClientProviderStrategy> others = ServiceLoader.load(DockerClientProviderStrategy.class).stream()
-                .filter(provider -> provider.type() != DropInStrategy.class)
+                .filter(provider -> !provider.type().getName().equals(DropInStrategy.class.getName()))
                 .map(ServiceLoader.Provider::get)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (others.stream().noneMatch(strategy -> answers(strategy, "isApplicable") && answers(strategy, "test"))) {

@@ -2,7 +2,7 @@ package io.embeddedcluster.dropin.internal.junit;
 
 import io.embeddedcluster.dropin.internal.docker.DropInStrategy;
 import io.embeddedcluster.dropin.internal.served.Settings;
-import io.embeddedcluster.internal.junit.AutoDetection;
+import io.embeddedcluster.internal.junit.platform.AutoDetection;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.platform.launcher.TestExecutionListener;

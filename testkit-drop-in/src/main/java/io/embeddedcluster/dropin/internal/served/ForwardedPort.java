@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin.internal.served;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.internal.journal.Log;
+import io.embeddedcluster.internal.store.FixedPorts;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
@@ -11,6 +12,7 @@ public final class ForwardedPort implements AutoCloseable {
     private final Relay relay =
             new Relay(defect -> Log.of(ForwardedPort.class).error("a defect of the testkit", defect));
     private final String address;
+    private final Runnable removal;
     private boolean isOpen = true;
 
     /**
@@ -26,6 +28,17 @@ public final class ForwardedPort implements AutoCloseable {
             relay.close();
             throw isTaken;
         }
+        removal = port == 0 ? () -> {} : FixedPorts.add(this::lend);
+    }
+
+    /** Later tests can still need their connections. */
+    private synchronized Runnable lend() {
+        if (!isOpen) {
+            return () -> {};
+        }
+        relay.stopListening();
+        isOpen = false;
+        return this::open;
     }
 
     /** {@return the address as {@code host:port}} */
@@ -41,6 +54,10 @@ public final class ForwardedPort implements AutoCloseable {
     /** Leads new connections to a server. Opens the port again after {@link #shut}. */
     public synchronized void leadTo(Optional<String> server) {
         relay.redirect(server);
+        open();
+    }
+
+    private synchronized void open() {
         if (!isOpen) {
             String unusedSame = relay.open(address);
             isOpen = true;
@@ -55,6 +72,7 @@ public final class ForwardedPort implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        removal.run();
         relay.close();
     }
 }

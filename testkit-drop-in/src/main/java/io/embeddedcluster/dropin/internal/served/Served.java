@@ -115,9 +115,10 @@ public final class Served {
                         .map(entry -> new RunningClusters.Member(entry.getValue(), false))
                         .toList());
         if (members.isEmpty()) {
-            throw new IllegalStateException(
-                    "testkit-drop-in serves no cluster (expected: a running container of a broker, or @EmbeddedKafka, without "
-                            + Settings.SWITCH_OFF + ")");
+            return SharedWorld.find()
+                    .orElseThrow(() -> new IllegalStateException(
+                            "testkit-drop-in serves no cluster (expected: a running container of a broker, or @EmbeddedKafka, without "
+                                    + Settings.SWITCH_OFF + ")"));
         }
         JoinedWorld world = JoinedWorld.ofUser(List.of(members.get(0).cluster()));
         members.forEach(world::join);
@@ -148,7 +149,9 @@ public final class Served {
         if (declaresCluster || UndeclaredRun.current().isPresent()) {
             loans.keepDatabases();
         }
-        UndeclaredRun.current().filter(any -> !ALL.isEmpty()).ifPresent(Served::explain);
+        UndeclaredRun.current()
+                .filter(run -> !ALL.isEmpty() || run.hasOnlyDatabases())
+                .ifPresent(Served::explain);
     }
 
     /** Ends the faults and the worlds of the test of this thread. Returns the failure if a fault at a moment has never fired. */

@@ -1,8 +1,8 @@
 package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
-import io.embeddedcluster.internal.junit.PlatformFile;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
+import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.util.Optional;
 
 /** The settings that concern this module. */

@@ -350,7 +350,7 @@ class ExploreCommandTest {
         assertThat(merged.status()).isZero();
 
         assertThat(merged.output())
-                .contains(": 3 cases in ", " s: 3 passed, ")
+                .contains(": judged 3 of 3 cases in ", " s: 3 passed, ")
                 .contains("close-after [1]", "lose-request [1]", "lose-answer [1]");
 
         Path job = folder.resolve("summary.md");

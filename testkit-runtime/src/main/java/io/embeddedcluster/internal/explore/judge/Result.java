@@ -65,6 +65,11 @@ public enum Result {
         return this == VIOLATION || this == DEADLINE;
     }
 
+    /** {@return whether the case is a find, or fails like a find} */
+    public boolean showsBug() {
+        return category == Category.VIOLATION || category == Category.DEADLINE;
+    }
+
     /** {@return whether the case has passed or failed for certain} */
     public boolean isJudged() {
         return category != Category.UNKNOWN && category != Category.NOT_TRIED;

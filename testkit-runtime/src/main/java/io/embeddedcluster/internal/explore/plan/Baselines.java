@@ -33,12 +33,15 @@ public record Baselines(Baseline first, Baseline second, Hold hold) implements S
         return first.counts().sharedWith(second.counts());
     }
 
-    /** {@return the moments at which the application starts before the test method} Other requests of this time prepare the data of the test. */
+    /** {@return the moments at which the application starts before the test method} Other requests of this time prepare the data of the test, unless the method itself has no work. */
     public List<MomentCounts.Moment> momentsOfSetUp() {
+        boolean hasWorkInMethod =
+                moments().stream().anyMatch(moment -> moment.role().isWork());
         return first.countsOfSetUp() == null || second.countsOfSetUp() == null
                 ? List.of()
                 : first.countsOfSetUp().sharedWith(second.countsOfSetUp()).stream()
-                        .filter(moment -> moment.role() == RequestRole.STARTS)
+                        .filter(moment -> moment.role() == RequestRole.STARTS
+                                || (!hasWorkInMethod && moment.role().isWork()))
                         .toList();
     }
 

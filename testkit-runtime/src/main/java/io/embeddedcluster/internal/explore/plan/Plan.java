@@ -85,7 +85,7 @@ public record Plan(List<Case> cases, List<Case> further) {
                         + moments.stream().map(Moment::name).toList() + ")");
             }
         }
-        return of(planned(moments, skipsTime), planned(baselines.momentsOfSetUp(), skipsTime));
+        return of(planned(moments, skipsTime), skipsTime ? planned(baselines.momentsOfSetUp(), true) : List.of());
     }
 
     /** {@return the moments and faults that a plan with or without skipped time has} */

@@ -46,6 +46,7 @@ public final class Relay implements AutoCloseable {
     private final Sockets clients = new Sockets();
 
     private @Nullable Channel listener;
+    private boolean hasKeptConnections;
 
     /** Null if the relay closes each new connection. */
     private volatile @Nullable HostPort target;
@@ -150,18 +151,30 @@ public final class Relay implements AutoCloseable {
                 + reason.substring(0, 1).toLowerCase(Locale.ROOT) + reason.substring(1);
     }
 
-    /** Closes the port and all connections, and returns when the port is free. Does nothing if the port is closed. */
+    /** Closes the port and all connections, and returns when the port is free. */
     public void shut() {
+        if (listener != null || hasKeptConnections) {
+            stopListening();
+            hasKeptConnections = false;
+            await(done -> {
+                List.copyOf(connections).forEach(RelayedConnection::close);
+                clients.closeAll(() -> loops.afterClosing(loop, () -> false, done));
+            });
+        }
+    }
+
+    /** Closes the port, but no connection. Returns when the port is free. */
+    public void stopListening() {
         Channel open = listener;
         if (open == null) {
             return;
         }
         listener = null;
+        hasKeptConnections = true;
         InetSocketAddress address = (InetSocketAddress) open.localAddress();
         await(done -> {
             open.close();
-            List.copyOf(connections).forEach(RelayedConnection::close);
-            clients.closeAll(() -> loops.afterClosing(loop, () -> PortReservation.isListenedOn(address), done));
+            loops.afterClosing(loop, () -> PortReservation.isListenedOn(address), done);
         });
     }
 

@@ -1,11 +1,10 @@
 package io.embeddedcluster.internal.junit.retry;
 
-import java.util.List;
+import io.embeddedcluster.internal.junit.platform.BuildTool;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -28,7 +27,7 @@ public final class RetryListener implements TestExecutionListener {
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
         failed.clear();
-        ofGradle = GradleNotes.ofRunningTask().filter(any -> isCalledBy("org.gradle."));
+        ofGradle = GradleNotes.ofRunningTask().filter(any -> BuildTool.GRADLE.isCaller());
         ofGradle.map(GradleNotes::read).ifPresent(Retries::addEarlier);
     }
 
@@ -41,18 +40,9 @@ public final class RetryListener implements TestExecutionListener {
 
     @Override
     public void testPlanExecutionFinished(TestPlan plan) {
-        if (ofGradle.isPresent() || isCalledBy("org.apache.maven.surefire.")) {
+        if (ofGradle.isPresent() || BuildTool.MAVEN.isCaller()) {
             Map<String, String> notes = Retries.endAttempt(failed);
             ofGradle.ifPresent(files -> files.write(notes));
         }
-    }
-
-    /** Other callers execute a test again after its bug is mended: a tool for continuous testing, or a test with a launcher of its own. */
-    private static boolean isCalledBy(String buildTool) {
-        List<String> callers = Stream.of(Thread.currentThread().getStackTrace())
-                .map(StackTraceElement::getClassName)
-                .toList();
-        return callers.stream().anyMatch(name -> name.startsWith(buildTool))
-                && callers.stream().noneMatch(name -> name.startsWith("org.junit.platform.engine."));
     }
 }

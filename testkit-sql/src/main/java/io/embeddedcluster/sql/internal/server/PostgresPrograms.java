@@ -106,7 +106,7 @@ public final class PostgresPrograms {
     private void execute(List<String> command) throws IOException {
         Path output = Files.createTempFile(folder, "", ".txt");
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(new File(System.getProperty("java.io.tmpdir")))
+                .directory(folder.getRoot().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));

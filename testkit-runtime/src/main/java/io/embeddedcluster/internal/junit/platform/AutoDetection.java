@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.platform;
 
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class AutoDetection {
     }
 
     /** {@return the configuration parameters that must differ from the given parameters} */
-    static Map<String, String> parameters(Function<String, Optional<String>> given) {
+    public static Map<String, String> parameters(Function<String, Optional<String>> given) {
         if (given.apply(ENABLED).filter(Boolean::parseBoolean).isEmpty()) {
             return Map.of(ENABLED, "true", INCLUDE, OF_TESTKIT + "*");
         }

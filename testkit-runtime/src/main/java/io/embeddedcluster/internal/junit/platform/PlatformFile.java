@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit;
+package io.embeddedcluster.internal.junit.platform;
 
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.PropertiesFile;
@@ -67,7 +67,7 @@ public record PlatformFile(Map<String, String> values, Properties ofJunit) {
      * @param prefix of the names that the caller uses
      * @throws IllegalArgumentException if the file is malformed
      */
-    static PlatformFile read(String prefix) {
+    public static PlatformFile read(String prefix) {
         URL file = loader().getResource(SettingNames.FILE);
         if (file == null) {
             return new PlatformFile(Map.of(), new Properties());
@@ -94,7 +94,7 @@ public record PlatformFile(Map<String, String> values, Properties ofJunit) {
     }
 
     /** {@return whether JUnit would find this value for the name in this file} */
-    boolean explains(String name, String value) {
+    public boolean explains(String name, String value) {
         return value.equals(ofJunit.getProperty(name));
     }
 }

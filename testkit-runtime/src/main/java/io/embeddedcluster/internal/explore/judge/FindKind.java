@@ -1,0 +1,32 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import io.embeddedcluster.internal.explore.state.Difference.Harm;
+import java.util.Locale;
+
+/** What a bug has done. A run has the first kind that fits, so that an accepted duplicate hides no loss. */
+public enum FindKind {
+    CRASHED,
+    STUCK,
+    LOST,
+    DOUBLED,
+    WRONG;
+
+    /** {@return the kind of a failed run} */
+    public static FindKind of(RunRecord run) {
+        if (run.ending() == RunRecord.Ending.CRASHED) {
+            return CRASHED;
+        }
+        if (run.has(Harm.STUCK)) {
+            return STUCK;
+        }
+        if (run.has(Harm.LOST) || run.hasWorkLeft()) {
+            return LOST;
+        }
+        return run.has(Harm.DOUBLED) ? DOUBLED : WRONG;
+    }
+
+    /** {@return the name as users read and type it} */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

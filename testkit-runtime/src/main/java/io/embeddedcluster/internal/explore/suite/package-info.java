@@ -1,0 +1,5 @@
+/** What the explorations of one JVM share: their time, and their finds. */
+@NullMarked
+package io.embeddedcluster.internal.explore.suite;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,226 @@
+package io.embeddedcluster.internal.junit;
+
+import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.Explored;
+import io.embeddedcluster.internal.explore.Summary;
+import io.embeddedcluster.internal.explore.plan.PlanException;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.explore.suite.Suite;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.source.QuarkusTests;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** A test that has run as an ordinary test, and waits for its exploration. Threading: one thread at a time. */
+final class EndedTest {
+    private static final Namespace NAMESPACE = Namespace.create(EndedTest.class);
+
+    private final JunitExploration exploration;
+    private final FreshRuns fresh;
+    private final Optional<String> obstacle;
+    private final boolean isDemanded;
+    private final boolean hasRunBesideOthers;
+    private final long nanos;
+    private UsedClusters used;
+
+    /** @param isDemanded whether the test itself asks for its exploration, so that an obstacle is a failure */
+    EndedTest(JunitExploration exploration, ExtensionContext ended, boolean isDemanded) {
+        List<ClusterDeclaration<?>> declarations = TestWorlds.declarations(ended);
+        this.exploration = exploration;
+        this.nanos = System.nanoTime() - noteBegin(ended);
+        this.fresh = new FreshRuns(declarations, ended);
+        this.obstacle = obstacle(ended, declarations);
+        this.isDemanded = isDemanded && ended.getExecutionException().isEmpty();
+        this.hasRunBesideOthers = ExploreSwitch.isParallel(ended) && declarations.isEmpty();
+        this.used = ExploreSwitch.isParallel(ended) && !hasRunBesideOthers ? UsedClusters.NONE : UsedClusters.of(ended);
+    }
+
+    private static Optional<String> obstacle(ExtensionContext test, List<ClusterDeclaration<?>> declarations) {
+        if (test.getExecutionException().isPresent()) {
+            return Optional.of("the test has not passed as an ordinary test");
+        }
+        if (AnnotationSupport.isAnnotated(test.getRequiredTestMethod(), TestFactory.class)) {
+            return Optional.of(
+                    "the tests of a @TestFactory share their clusters (expected: @Test, or a parameterized test)");
+        }
+
+        boolean canInject = declarations.stream()
+                .flatMap(declaration -> declaration.runningCluster().stream())
+                .allMatch(cluster ->
+                        ClusterParts.of(cluster).engine().capabilities().contains(NodeCapability.REQUEST_FAULTS));
+        return canInject
+                ? Optional.empty()
+                : Optional.of(
+                        "the engine of its cluster has no faults on requests (expected: the engine embedded, or real servers that the testkit starts)");
+    }
+
+    /** {@return the time of the first call for this test} */
+    static long noteBegin(ExtensionContext test) {
+        return Objects.requireNonNull(
+                test.getStore(NAMESPACE).getOrComputeIfAbsent(Long.class, any -> System.nanoTime(), Long.class));
+    }
+
+    /** A fault must not hit the cluster of a test that still runs, and only the whole suite shows how to share a limited time. */
+    boolean waitsForLastTest() {
+        return hasRunBesideOthers
+                || (exploration.suite().budget().hasLimit() && !isDemanded)
+                || QuarkusTests.have(exploration.test().getUniqueId());
+    }
+
+    /** An application closes much faster while its servers still run. But a test of another class can still use it. */
+    void classEnds() {
+        if (!hasRunBesideOthers) {
+            closeApplication();
+        }
+    }
+
+    private void closeApplication() {
+        if (obstacle.isEmpty() && !used.members().isEmpty()) {
+            used.application().ifPresent(HostedApplication::close);
+        }
+    }
+
+    /** {@return the tests for which earlier builds have left the most, and among them the shortest test first} */
+    static List<EndedTest> byUrgency(List<EndedTest> tests) {
+        Map<EndedTest, Integer> turns = tests.stream()
+                .collect(Collectors.toMap(
+                        test -> test, test -> test.exploration.earlier().turnOfTest()));
+        return tests.stream()
+                .sorted(Comparator.comparing((EndedTest test) -> turns.getOrDefault(test, 0))
+                        .thenComparing(test -> test.nanos))
+                .toList();
+    }
+
+    /**
+     * Explores some tests, and publishes their summaries.
+     *
+     * @return the first failure; the other failures are its suppressed exceptions
+     */
+    static Optional<AssertionError> exploreAll(List<EndedTest> tests, ExtensionContext reporter) {
+        List<AssertionError> failures = new ArrayList<>();
+        tests.forEach(EndedTest::closeApplication);
+        for (int index = 0; index < tests.size(); index++) {
+            EndedTest test = tests.get(index);
+            test.resultAsFirstOf(tests.size() - index, failures)
+                    .ifPresent(explored -> test.publish(explored, reporter, failures));
+        }
+        failures.stream().skip(1).forEach(other -> failures.get(0).addSuppressed(other));
+        return failures.stream().findFirst();
+    }
+
+    /** {@return empty if the test uses no cluster after all} */
+    private Optional<Explored> resultAsFirstOf(int testCount, List<AssertionError> finds) {
+        Suite suite = exploration.suite().firstOf(testCount);
+        if (obstacle.isPresent()) {
+            return Optional.of(Explored.notAtAll(exploration.spec(), obstacle.get()));
+        }
+        if (suite.budget().isSpent() && !isDemanded) {
+            return Optional.of(Explored.postponed(exploration.spec(), exploration.earlier()));
+        }
+        if (hasRunBesideOthers && !suite.budget().spendOn(this::mayUseClusterAlone) && !isDemanded) {
+            return Optional.empty();
+        }
+        return Optional.of(explore(isDemanded ? suite.withoutOthers() : suite, finds));
+    }
+
+    /** The requests during the ordinary run can have come from other tests. */
+    private boolean mayUseClusterAlone() {
+        ExtensionContext test = exploration.test();
+        try (UsedClusters.Watch watch = new UsedClusters.Watch()) {
+            Optional<Throwable> failure = RunData.undoAfter(() -> {
+                Optional<Throwable> ofTest = SecondJunit.execute(
+                        test.getUniqueId(), Map.of(ExploreSwitch.PLAIN, ""), test::getConfigurationParameter);
+                closeApplication();
+                return ofTest;
+            });
+            if (failure.isEmpty() || !watch.members().isEmpty()) {
+                used = new UsedClusters(watch.members(), used.application());
+            }
+        }
+        return !used.members().isEmpty();
+    }
+
+    private void publish(Explored explored, ExtensionContext reporter, List<AssertionError> failures) {
+        Explored marked = isDemanded ? explored : explored.bySwitch();
+        Summary summary = marked.summary();
+        exploration.publish(marked, reporter);
+        summary.complaint(exploration.spec().failures())
+                .or(() -> Optional.of(summary.text().strip())
+                        .filter(any -> isDemanded && !summary.obstacle().isEmpty()))
+                .map(AssertionError::new)
+                .ifPresent(failures::add);
+    }
+
+    /** A test can need the topics or queues that a static initializer has created in its lasting cluster. */
+    private Explored explore(Suite suite, List<AssertionError> finds) {
+        Iterator<UndeclaredRun.Mode> modes = used.modes().iterator();
+        Explored explored;
+        do {
+            explored = explore(suite, exploration.describe(false, modes.next()), finds);
+        } while (!explored.summary().obstacle().isEmpty() && modes.hasNext());
+        return explored;
+    }
+
+    private Explored explore(Suite suite, WorkerOrders.ExploredTest test, List<AssertionError> finds) {
+        ExplorationSpec spec = exploration.spec();
+        List<NestedRun> runs = new ArrayList<>();
+        Optional<Explored> explored;
+        try {
+            fresh.replaceClustersOfOwner(0);
+            explored = exploration.run((run, seed) -> execute(new Execute(test, run, seed, false), runs), test, suite);
+        } catch (PlanException refusal) {
+            return Explored.notAtAll(spec, String.valueOf(refusal.getMessage()));
+        }
+        Stream.concat(
+                        runs.stream().flatMap(run -> run.find().stream()),
+                        explored.stream().flatMap(result -> result.failuresOfWorkers().values().stream()))
+                .forEach(find -> {
+                    find.addSuppressed(new Note("The exploration of " + spec.test() + " has found this failure."));
+                    finds.add(find);
+                });
+        return explored.orElseGet(
+                () -> Explored.notAtAll(spec, runs.get(runs.size() - 1).obstacle()));
+    }
+
+    private CompletableFuture<Outcome> execute(Execute order, List<NestedRun> runs) {
+        Run run = order.run();
+        ExtensionContext test = exploration.test();
+        fresh.replaceClustersOfOwner(order.seed());
+        BooleanSupplier execution = () -> {
+            Supplier<NestedRun> again =
+                    () -> NestedRun.execute(run, order.test(), order.seed(), test::getConfigurationParameter, () -> {});
+            NestedRun nested = waitsForLastTest() ? RunData.undoAfter(again) : fresh.undoAfter(again);
+            runs.add(nested);
+            return nested.find().isPresent() || nested.otherFailure().isPresent();
+        };
+        if (run.showsFind()) {
+            boolean unusedHasFailed = execution.getAsBoolean();
+        } else {
+            QuietConsole.unlessFailed(test, execution);
+        }
+        return CompletableFuture.completedFuture(
+                runs.get(runs.size() - 1).otherFailure().isPresent()
+                        ? run.outcome().withFailedCleanup()
+                        : run.outcome());
+    }
+}

@@ -1,0 +1,55 @@
+package io.embeddedcluster.internal.overview;
+
+import static io.embeddedcluster.internal.explore.Summary.number;
+
+import io.embeddedcluster.internal.explore.Summary;
+import io.embeddedcluster.internal.explore.judge.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The block with which a build ends: what its explorations have judged, and which tests they have left out. */
+record ClosingLines(List<Summary> summaries) {
+
+    /** {@return one line with the sums, and one line for all tests with the same reason} */
+    List<String> lines() {
+        Map<String, List<String>> byReason = new LinkedHashMap<>();
+        summaries.forEach(summary -> summary.whyUnexplored()
+                .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new ArrayList<>())
+                        .add(OverviewMarkup.name(summary))));
+        return Stream.concat(
+                        Stream.of(sums()),
+                        byReason.entrySet().stream()
+                                .map(each -> "Not explored: " + String.join(", ", each.getValue()) + ", because "
+                                        + each.getKey()))
+                .toList();
+    }
+
+    private String sums() {
+        long unknownCount = count(result -> result.category() == Result.Category.UNKNOWN);
+        long bugCount = count(Result::isFind);
+        return "Explored "
+                + summaries.stream()
+                        .filter(summary -> !summary.isWithoutResult())
+                        .count() + " of " + number(summaries.size(), "test")
+                + " in "
+                + summaries.stream()
+                        .map(Summary::time)
+                        .reduce(Duration.ZERO, Duration::plus)
+                        .toSeconds() + " s: "
+                + (bugCount == 0 ? "no bug in " : number(bugCount, "bug") + ", in " + count(Result::showsBug) + " of ")
+                + number(count(Result::isJudged), "judged case") + ". "
+                + number(unknownCount, "case") + (unknownCount == 1 ? " was" : " were") + " not judged, and "
+                + count(result -> result.category() == Result.Category.NOT_TRIED) + " not tried.";
+    }
+
+    private long count(Predicate<Result> isCounted) {
+        return summaries.stream()
+                .mapToLong(summary -> OverviewMarkup.count(summary, isCounted))
+                .sum();
+    }
+}
