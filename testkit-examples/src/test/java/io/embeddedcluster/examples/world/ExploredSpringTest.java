@@ -62,6 +62,7 @@ class ExploredSpringTest {
         EngineExecutionResults results = EngineTestKit.engine("junit-jupiter")
                 .configurationParameter("embeddedcluster.explore", "true")
                 .configurationParameter("embeddedcluster.explore.seconds", "1")
+                .configurationParameter("embeddedcluster.explore.minutes", "5")
                 .selectors(selectClass(ExplorationFiles.forget(CounterTestCase.class)))
                 .execute();
 

@@ -64,7 +64,7 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
 
     /** {@return a number that is lowest for a test with a find, then for a test that was never tried, and then for the oldest results} */
     public int turnOfTest() {
-        if (rows.values().stream().anyMatch(row -> row.result().isFind())) {
+        if (hasFind()) {
             return Integer.MIN_VALUE;
         }
         return -rows.values().stream()
@@ -137,8 +137,14 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
     boolean wasSuspicious(Case planned) {
         return others.filter(tests -> tests.haveFailed(planned)).isPresent()
                 || rows.values().stream()
-                        .filter(row -> SUSPICIOUS.contains(row.result()))
+                        .filter(row -> SUSPICIOUS.contains(row.result())
+                                || (row.result().showsBug() && !hasFind()))
                         .anyMatch(row ->
                                 row.name().equals(planned.name()) || row.name().startsWith(planned.name() + Case.THEN));
+    }
+
+    /** A test can also have shown only the bugs of other tests. */
+    private boolean hasFind() {
+        return rows.values().stream().anyMatch(row -> row.result().isFind());
     }
 }

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.explore.suite.Suite;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.junit.platform.BuildTool;
 import io.embeddedcluster.internal.source.QuarkusTests;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,9 +50,13 @@ final class EndedTest {
         this.exploration = exploration;
         this.nanos = System.nanoTime() - noteBegin(ended);
         this.fresh = new FreshRuns(declarations, ended);
-        this.obstacle = obstacle(ended, declarations);
+
         this.isDemanded = isDemanded && ended.getExecutionException().isEmpty();
         this.hasRunBesideOthers = ExploreSwitch.isParallel(ended) && declarations.isEmpty();
+        this.obstacle = obstacle(ended, declarations)
+                .or(() -> Optional.of(
+                                "its exploration must follow the last test, and Surefire 2 would then ignore a find (expected: Surefire 3)")
+                        .filter(any -> needsJvmAlone() && BuildTool.ignoresFailureOfEngine()));
         this.used = ExploreSwitch.isParallel(ended) && !hasRunBesideOthers ? UsedClusters.NONE : UsedClusters.of(ended);
     }
 
@@ -80,11 +85,15 @@ final class EndedTest {
                 test.getStore(NAMESPACE).getOrComputeIfAbsent(Long.class, any -> System.nanoTime(), Long.class));
     }
 
-    /** A fault must not hit the cluster of a test that still runs, and only the whole suite shows how to share a limited time. */
+    /** A fault must not hit the cluster of a test that still runs, and Quarkus cannot start its application twice. */
+    private boolean needsJvmAlone() {
+        return hasRunBesideOthers || QuarkusTests.have(exploration.test().getUniqueId());
+    }
+
+    /** Only the whole suite shows how to share a limited time. */
     boolean waitsForLastTest() {
-        return hasRunBesideOthers
-                || (exploration.suite().budget().hasLimit() && !isDemanded)
-                || QuarkusTests.have(exploration.test().getUniqueId());
+        return !BuildTool.ignoresFailureOfEngine()
+                && (needsJvmAlone() || (exploration.suite().budget().hasLimit() && !isDemanded));
     }
 
     /** An application closes much faster while its servers still run. But a test of another class can still use it. */

@@ -69,7 +69,7 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
         ExtensionContext.Store store = context.getStore(NAMESPACE);
         store.getOrComputeIfAbsent(context.getUniqueId(), any -> {
             Watch watch = new Watch();
-            store.put(watch, new StoredResource(watch::close));
+            store.put(watch, new StoredResource(watch));
             return watch;
         });
     }

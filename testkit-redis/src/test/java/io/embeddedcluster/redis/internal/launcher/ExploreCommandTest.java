@@ -160,6 +160,9 @@ class ExploreCommandTest {
         Stream.of("late", "outage", "restart", "loading", "then", "close", "request", "pause", "before", "unnoticed")
                 .forEach(name -> options.addAll(List.of("--except", name)));
 
+        // The runs of a find count against the time of a command, and this test needs its whole plan.
+        options.addAll(List.of("--seconds", "300"));
+
         Result result = program(options, java(Waiting.class));
 
         assertThat(result.status()).isOne();

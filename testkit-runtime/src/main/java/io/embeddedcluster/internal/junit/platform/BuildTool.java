@@ -25,4 +25,9 @@ public enum BuildTool {
         return callers.stream().anyMatch(name -> name.startsWith(prefix))
                 && callers.stream().noneMatch(name -> name.startsWith("org.junit.platform.engine."));
     }
+
+    /** {@return whether the build passes although the engine of JUnit has failed} observed: Surefire 2.22.2 does so. Surefire 3 has moved this class. */
+    public static boolean ignoresFailureOfEngine() {
+        return BuildTool.class.getResource("/org/apache/maven/surefire/providerapi/AbstractProvider.class") != null;
+    }
 }
