@@ -126,8 +126,10 @@ class ExploredClustersTest {
             System.setProperty(FixedPortTestCase.PORT, Integer.toString(free.getLocalPort()));
         }
         try (GenericContainer<?> redis = FixedPortTestCase.REDIS;
+                GenericContainer<?> ofOtherTest = redis();
                 Jedis ofLaterTest = new Jedis(HostAndPort.from(address(redis)))) {
             ofLaterTest.ping();
+            ofOtherTest.start();
             Build build = Build.withSwitch(FixedPortTestCase.class, OTHER_FAULTS);
 
             requireFind(build, "DropIn.world()");

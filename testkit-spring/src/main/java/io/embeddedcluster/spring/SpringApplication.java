@@ -1,11 +1,12 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.application.HostedApplication;
-import io.embeddedcluster.internal.source.CallWatch;
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -60,7 +61,7 @@ final class SpringApplication extends HostedApplication {
     }
 
     @Override
-    public void showSends(CallWatch watch) {
+    public void showSends(BiFunction<ClientCalls.Kind, List<String>, Runnable> watch) {
         new TemplateSenders(test.getApplicationContext(), watch).install();
     }
 

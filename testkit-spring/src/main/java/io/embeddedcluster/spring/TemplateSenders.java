@@ -1,16 +1,17 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
-import io.embeddedcluster.internal.source.CallWatch;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.ApplicationContext;
@@ -33,9 +34,9 @@ final class TemplateSenders {
     }
 
     private final ApplicationContext context;
-    private final CallWatch watch;
+    private final BiFunction<Kind, List<String>, Runnable> watch;
 
-    TemplateSenders(ApplicationContext context, CallWatch watch) {
+    TemplateSenders(ApplicationContext context, BiFunction<Kind, List<String>, Runnable> watch) {
         this.context = context;
         this.watch = watch;
     }
@@ -52,7 +53,8 @@ final class TemplateSenders {
         Observer sending = (method, arguments, record) -> {
             if (method.equals("onSend") && record != null) {
                 String topic = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(record, "topic"));
-                acknowledgements.merge(record, watch.noteSend(Kind.BATCHED, "PRODUCE", topic), TemplateSenders::both);
+                acknowledgements.merge(
+                        record, watch.apply(Kind.BATCHED, List.of("PRODUCE", topic)), TemplateSenders::both);
             }
         };
         Observer ending = (method, arguments, result) ->
@@ -92,8 +94,9 @@ final class TemplateSenders {
     /** @param arguments the message, its correlation, the exchange and the routing key */
     private void notePublish(Object[] arguments) {
         if (arguments.length == 4) {
-            watch.noteSend(
-                    Kind.SINGLE, "PUBLISH", Objects.toString(arguments[2], ""), Objects.toString(arguments[3], ""));
+            Runnable unusedHasNoResult = watch.apply(
+                    Kind.SINGLE,
+                    List.of("PUBLISH", Objects.toString(arguments[2], ""), Objects.toString(arguments[3], "")));
         }
     }
 
@@ -116,7 +119,7 @@ final class TemplateSenders {
                         .filter(frame -> frame.getMethodName().contains("send"))
                         .isPresent());
         if (isSending) {
-            watch.noteSend(Kind.SINGLE, "SEND", String.valueOf(arguments[1]));
+            Runnable unusedHasNoResult = watch.apply(Kind.SINGLE, List.of("SEND", String.valueOf(arguments[1])));
         }
     }
 

@@ -1,9 +1,10 @@
 package io.embeddedcluster.internal.application;
 
-import io.embeddedcluster.internal.source.CallWatch;
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * The application that a framework runs for a test in the test's JVM, such as a Spring context. It has no ports of its own, and the test holds
@@ -44,8 +45,12 @@ public abstract class HostedApplication {
      */
     public abstract Runnable kill(boolean dropsUnsentRecords);
 
-    /** Shows a watch the sends of the framework's own clients. Only a JVM without the agent needs this. */
-    public abstract void showSends(CallWatch watch);
+    /**
+     * Shows the sends of the framework's own clients. Only a JVM without the agent needs this.
+     *
+     * @param watch gets the names of each request and of its subjects; returns a function that notes the result of a batched send
+     */
+    public abstract void showSends(BiFunction<ClientCalls.Kind, List<String>, Runnable> watch);
 
     /** {@return the names of the classes of the application's own objects} They can come from the test sources. */
     public abstract Set<String> classNames();

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.Summary;
 import io.embeddedcluster.internal.explore.trial.Trial;
 import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -9,6 +10,7 @@ import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -22,16 +24,17 @@ public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps)
      * Explores the test until its first failure, and prints each run. Prints the summary if no run has failed.
      *
      * @param seed 0 for a random seed
-     * @return whether a run has failed
+     * @return whether a run with faults has failed; empty if the test fails without faults
      */
-    public boolean explore(Duration limit, long seed, PrintWriter out) {
+    public Optional<Boolean> explore(Duration limit, long seed, PrintWriter out) {
         try (ProgramRuns runs = new ProgramRuns(
                 List.of(system), launched -> new Execution(launched.world(), steps), StoreWatch.NONE, out)) {
-            Exploration.summarize(ExplorationSpec.ofOwnTest(name, limit, seed, List.of(), true), runs)
-                    .filter(summary -> !runs.hasFailed())
+            Optional<Summary> explored =
+                    Exploration.summarize(ExplorationSpec.ofOwnTest(name, limit, seed, List.of(), true), runs);
+            explored.filter(summary -> !runs.hasFailed())
                     .ifPresent(summary -> summary.text().lines().forEach(out::println));
             out.flush();
-            return runs.hasFailed();
+            return explored.map(any -> runs.hasFailed());
         }
     }
 

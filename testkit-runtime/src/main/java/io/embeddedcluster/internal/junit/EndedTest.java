@@ -216,8 +216,8 @@ final class EndedTest {
         ExtensionContext test = exploration.test();
         fresh.replaceClustersOfOwner(order.seed());
         BooleanSupplier execution = () -> {
-            Supplier<NestedRun> again =
-                    () -> NestedRun.execute(run, order.test(), order.seed(), test::getConfigurationParameter, () -> {});
+            Supplier<NestedRun> again = () -> NestedRun.execute(
+                    run, order.test(), used.members(), order.seed(), test::getConfigurationParameter, () -> {});
             NestedRun nested = waitsForLastTest() ? RunData.undoAfter(again) : fresh.undoAfter(again);
             runs.add(nested);
             return nested.find().isPresent() || nested.otherFailure().isPresent();

@@ -71,7 +71,8 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
             Optional<HostedApplication> hosted = HostedApplication.ofThisThread();
             TestCode code = TestCode.of(context.getRequiredTestClass());
             CallWatch watch = SetUp.callWatch(hosted.map(code::with).orElse(code));
-            hosted.filter(any -> !SkippedTime.seesCalls()).ifPresent(application -> application.showSends(watch));
+            hosted.filter(any -> !SkippedTime.seesCalls())
+                    .ifPresent(application -> application.showSends(watch::noteSend));
             world().moments()
                     .use(new RequestCallers(
                             Optional.of(watch),

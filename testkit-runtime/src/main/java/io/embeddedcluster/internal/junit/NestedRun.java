@@ -2,8 +2,10 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.run.QuietRun;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.junit.platform.AutoDetection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +40,7 @@ final class NestedRun {
     /**
      * Executes the test, and returns when its clusters are closed.
      *
+     * @param used as for {@link UndeclaredRun#execute}
      * @param inherited returns a configuration parameter of the test
      * @param beforeTest runs after the setup of the test
      * @throws ExtensionConfigurationException if the class path lacks JUnit's launcher
@@ -45,6 +48,7 @@ final class NestedRun {
     static NestedRun execute(
             Run run,
             WorkerOrders.ExploredTest test,
+            List<RunningClusters.Member> used,
             long seed,
             Function<String, Optional<String>> inherited,
             Runnable beforeTest) {
@@ -66,7 +70,7 @@ final class NestedRun {
         RUNNING.put(number, nested);
         try {
             nested.ofJunit = UndeclaredRun.execute(
-                    test.undeclared(), seed, () -> SecondJunit.execute(test.id(), parameters, inherited));
+                    test.undeclared(), used, seed, () -> SecondJunit.execute(test.id(), parameters, inherited));
         } finally {
             RUNNING.remove(number);
             run.markOver();

@@ -49,6 +49,9 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     private final long seed;
     private final List<Member> started = new CopyOnWriteArrayList<>();
     private final List<Member> lasting = new ArrayList<>();
+    /** The lasting clusters or their stand-ins. */
+    private final List<Member> ofEarlierTests = new ArrayList<>();
+
     private final List<Runnable> afterTest = new ArrayList<>();
     private final List<Runnable> afterRun = new ArrayList<>();
     private Optional<JoinedWorld> world = Optional.empty();
@@ -83,35 +86,45 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
         return Optional.ofNullable(current);
     }
 
-    /** Executes a run, with all the setup of its class. */
-    static <T> T execute(Mode mode, long seed, Supplier<T> execution) {
+    /**
+     * Executes a run, with all the setup of its class.
+     *
+     * @param used by the ordinary test; empty in a worker
+     */
+    static <T> T execute(Mode mode, List<Member> used, long seed, Supplier<T> execution) {
         if (mode == Mode.IGNORED) {
             return execution.get();
         }
         try (UndeclaredRun run = new UndeclaredRun(mode, seed)) {
             current = run;
-            run.begin();
+            run.begin(used);
             return execution.get();
         } finally {
             current = null;
         }
     }
 
-    private void begin() {
+    /** Of two clusters of one system, the world gets a new cluster, or else the cluster that the test has used, or else the newer cluster. */
+    private void begin(List<Member> used) {
         List<Member> earlier = RunningClusters.all().stream()
                 .filter(member -> mode == Mode.RENEWED
                         || mode == Mode.KEPT
                         || member.engine().isAutomatic())
                 .toList();
         afterRun.add(RunningClusters.watch(this));
+        List<Member> unused = new ArrayList<>();
         for (Member member : earlier) {
             Supplier<Runnable> renewal = mode == Mode.RENEWED ? RENEWALS.get(member.cluster()) : null;
             if (renewal == null) {
-                lasting.add(0, member); // Of two clusters of one system, the world gets the newer cluster.
+                lasting.add(member);
+                started.add(member);
             } else {
                 afterRun.add(renewal.get());
             }
+            (used.contains(member) ? ofEarlierTests : unused).addAll(0, started);
+            started.clear();
         }
+        ofEarlierTests.addAll(unused);
     }
 
     /** {@return whether the run that shows a find can use a cluster that an ordinary test has started} */
@@ -161,7 +174,7 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     /** A link must wait for the first cluster. */
     private void joinAll() {
         List<Member> running = RunningClusters.all();
-        Stream.concat(started.stream(), lasting.stream())
+        Stream.concat(started.stream(), ofEarlierTests.stream())
                 .filter(running::contains)
                 .sorted(Comparator.comparing(Member::isLink))
                 .forEach(this::join);

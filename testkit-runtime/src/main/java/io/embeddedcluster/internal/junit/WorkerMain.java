@@ -93,7 +93,12 @@ final class WorkerMain {
                         execute.run(),
                         execute.test().id(),
                         () -> RunData.undoAfter(() -> NestedRun.execute(
-                                execute.run(), execute.test(), execute.seed(), this::parameter, () -> meet(execute))));
+                                execute.run(),
+                                execute.test(),
+                                List.of(),
+                                execute.seed(),
+                                this::parameter,
+                                () -> meet(execute))));
                 answer(execute, nested.find().map(Throwable.class::cast), nested.otherFailure());
             }
         }

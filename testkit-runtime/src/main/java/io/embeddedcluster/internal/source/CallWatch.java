@@ -92,8 +92,8 @@ public final class CallWatch implements AutoCloseable {
      * @param names of the request and of its subjects
      * @return a function that notes the result of a batched send
      */
-    public Runnable noteSend(Kind kind, String... names) {
-        Set<String> given = Stream.of(names).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
+    public Runnable noteSend(Kind kind, List<String> names) {
+        Set<String> given = names.stream().filter(name -> !name.isEmpty()).collect(Collectors.toSet());
         notes.open(given, kind, code.callerOf(stack(), true));
         return () -> notes.close(given);
     }

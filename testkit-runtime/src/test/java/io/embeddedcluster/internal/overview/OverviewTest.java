@@ -67,7 +67,7 @@ class OverviewTest {
         List<String> lines =
                 endJvm(1, exploration("cart/target/b #1", "shop.CartTest#counts", "1/1", PASSED, FOUND, UNTRIED));
 
-        assertThat(lines).singleElement().asString().startsWith("Page of all explorations: file:");
+        assertThat(lines).hasSize(2).last().asString().startsWith("Page of all explorations: file:");
         assertThat(List.of(page(), Files.readString(job())))
                 .allSatisfy(text -> assertThat(text)
                         .containsOnlyOnce("2 explorations: 1 find")

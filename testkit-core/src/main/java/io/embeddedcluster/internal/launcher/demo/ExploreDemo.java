@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -29,14 +30,14 @@ record ExploreDemo(Duration limit, long seed, PrintWriter out) {
     boolean run() {
         out.println("A consumer ships " + ORDER_COUNT
                 + " orders. Its test checks that each order is shipped, and injects no fault.");
-        boolean isFound = hasBug(true, SEARCH_LIMIT);
+        boolean isFound = hasBug(true, SEARCH_LIMIT).orElse(false);
         out.println("The corrected consumer ships first, and commits afterwards. The testkit tries it for "
                 + limit.toSeconds() + " s.");
-        boolean isBlamed = hasBug(false, limit);
+        boolean isBlamed = hasBug(false, limit).orElse(true);
         return isFound && !isBlamed;
     }
 
-    private boolean hasBug(boolean commitsFirst, Duration time) {
+    private Optional<Boolean> hasBug(boolean commitsFirst, Duration time) {
         out.flush();
         return new OwnTest("the shipper", ExploreDemo::start, world -> eachOrderIsShipped(world, commitsFirst))
                 .explore(time, seed, out);

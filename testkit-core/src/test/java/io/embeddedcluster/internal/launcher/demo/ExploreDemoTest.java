@@ -8,8 +8,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("comparison")
+@Isolated("the demo waits in real time, and the simulations beside it would take the processors")
 class ExploreDemoTest {
 
     @Test
