@@ -78,7 +78,7 @@ class ModulePathTest {
     /** The libraries that the testkit and JUnit need. The modules of the testkit become jars in this test. */
     private static final Pattern JARS = Pattern.compile(
             "(testkit-(libraries|runtime|core|junit5)|junit-jupiter|junit-platform-(commons|engine|launcher)"
-                    + "|opentest4j|apiguardian).*\\.jar");
+                    + "|opentest4j|apiguardian|jspecify).*\\.jar");
 
     /** Before the phase "package", and in an IDE, the class path has the compiler's classes, which use the libraries under their own names. */
     private static final boolean IS_RELOCATED =

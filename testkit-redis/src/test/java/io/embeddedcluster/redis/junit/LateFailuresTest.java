@@ -26,7 +26,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** An instance fails after the testkit has observed a run, and before the world has closed. */
 @Timeout(300)
-@Tag("slow")
+@Tag("comparison")
 class LateFailuresTest {
 
     @ParameterizedTest
