@@ -161,7 +161,7 @@ class ExploredClustersTest {
                 .as(build.summary())
                 .singleElement()
                 .asString()
-                .contains("just after SETNX of key leader");
+                .contains("just after HSETNX of key leader");
         assertThat(build.summary()).contains("passed: lose-request [1]");
     }
 
@@ -366,7 +366,7 @@ class ExploredClustersTest {
 
         @BeforeEach
         void startCandidate() {
-            if (retrying(address(redis), client -> client.setnx("leader", "me")) == 1) {
+            if (retrying(address(redis), client -> client.hsetnx("leader", "name", "me")) == 1) {
                 elected.countDown();
             }
         }
