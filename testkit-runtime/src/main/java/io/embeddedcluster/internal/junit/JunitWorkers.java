@@ -49,7 +49,7 @@ final class JunitWorkers implements Workers {
     private final AtomicReference<String> againstJumps = new AtomicReference<>("");
     private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
     private List<Runnable> lentPorts = List.of();
-    private volatile boolean haveTemporaryFiles;
+    private volatile boolean haveTemporaryFiles = true;
 
     JunitWorkers(ExtensionContext context, WorkerSettings settings, WorkerOrders.ExploredTest test) {
         this.context = context;
@@ -148,8 +148,10 @@ final class JunitWorkers implements Workers {
             Executed executed = (Executed) answer;
             againstJumps.compareAndSet("", executed.obstacle());
             unrestored.addAll(executed.unrestored());
-            if (executed.hasTemporaryFiles()) {
-                haveTemporaryFiles = true;
+            if (!executed.hasTemporaryFiles()
+                    && !order.run().hasFaults()
+                    && executed.outcome().hasPassed()) {
+                haveTemporaryFiles = false;
             }
             if (executed.outcome().report().isPresent()) {
                 printOutput(order.run(), worker, List.of());
