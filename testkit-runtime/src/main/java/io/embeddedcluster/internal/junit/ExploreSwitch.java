@@ -40,7 +40,7 @@ final class ExploreSwitch {
     private final Map<String, EndedTest> candidates = new LinkedHashMap<>();
     private boolean hasExplored;
 
-    /** What follows the last test of JUnit. */
+    /** The explorations and failures that follow the last test of JUnit. */
     private record Deferred(List<EndedTest> tests, List<Runnable> failures) {
         void run(ExtensionContext root) {
             EndedTest.exploreAll(EndedTest.byUrgency(tests), root)

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -150,15 +149,18 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private static void countEachSubject(
             Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence) {
-        occurrence.subjects().stream().map(naming).distinct().forEach(name -> count(tallies, name, occurrence));
         occurrence.subjects().stream()
-                .map(subject ->
-                        Map.entry(naming.apply(subject), occurrence.withNumbers(naming.apply(subject), subject)))
-                .filter(names ->
-                        tallies.containsKey(names.getKey()) && names.getKey().contains("#"))
-                .distinct()
-                .forEach(names -> count(
-                        Objects.requireNonNull(tallies.get(names.getKey())).withNumbers, names.getValue(), occurrence));
+                .collect(Collectors.groupingBy(naming, LinkedHashMap::new, Collectors.toList()))
+                .forEach((name, subjects) -> {
+                    count(tallies, name, occurrence);
+                    Tally tally = tallies.get(name);
+                    if (tally != null && name.contains("#")) {
+                        subjects.stream()
+                                .map(subject -> occurrence.withNumbers(name, subject))
+                                .distinct()
+                                .forEach(exact -> count(tally.withNumbers, exact, occurrence));
+                    }
+                });
     }
 
     private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence) {

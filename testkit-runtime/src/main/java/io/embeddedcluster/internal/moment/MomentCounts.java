@@ -195,7 +195,7 @@ public record MomentCounts(
                 && others.keySet().containsAll(names);
     }
 
-    /** A subject keeps its numbers if both runs have the same numbers. But a longer number, such as a port, can differ in the next JVM. So it stays only if it tells two subjects apart. */
+    /** A subject keeps its numbers if both runs have the same numbers. But a longer number, such as a port, can differ in the next JVM. So such a number stays only if two subjects would otherwise have one name. */
     private Stream<Moment> withoutReadings(
             List<String> names, Function<MomentCounts, Map<String, Count>> level, MomentCounts other) {
         return names.stream().flatMap(name -> {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Guesses the senders of messages in a JVM without the agent, where a client can return before its message arrives.
+ * Guesses the senders of messages in a JVM without the agent. A stack is not enough, because a client can return before its message arrives.
  *
  * <p>Threading: created on the thread of the test; then one thread at a time.
  */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the class files of a test name and call, together with all classes of the test sources that they name. */
+/** The class files of a test, and of all classes of the test sources that these files name. */
 final class ClassFiles {
     private static final int MOST_CLASSES = 500;
 

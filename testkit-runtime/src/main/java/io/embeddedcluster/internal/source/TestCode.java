@@ -33,6 +33,7 @@ public final class TestCode {
     private final Set<String> classesOfTest;
     private final Map<String, Origin> origins;
     private final Set<String> beans;
+    private final ClassFiles files;
     private final boolean hasMainSources;
 
     private TestCode(Class<?> test) {
@@ -43,13 +44,15 @@ public final class TestCode {
                 .collect(Collectors.toSet());
         this.origins = new ConcurrentHashMap<>();
         this.beans = Set.of();
-        this.hasMainSources = new ClassFiles(test, this).nameMainSources();
+        this.files = new ClassFiles(test, this);
+        this.hasMainSources = files.nameMainSources();
     }
 
     private TestCode(TestCode code, Set<String> beans, boolean hasOwnSources) {
         this.test = code.test;
         this.classesOfTest = code.classesOfTest;
         this.origins = code.origins;
+        this.files = code.files;
         this.beans = beans;
         this.hasMainSources =
                 code.hasMainSources || hasOwnSources || beans.stream().anyMatch(code::isOfMainSources);
@@ -125,12 +128,12 @@ public final class TestCode {
     }
 
     /**
-     * Reads the class files, and returns false only if each message must pass through the main sources.
+     * Returns false only if each message must pass through the main sources.
      *
      * @param clientPackages the beginnings of the names of the classes of all clients
      */
     public boolean maySend(List<String> clientPackages) {
-        return new ClassFiles(test, this).maySend(clientPackages);
+        return files.maySend(clientPackages);
     }
 
     Origin originOf(String className) {

@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.explore.judge;
 import io.embeddedcluster.internal.explore.state.Difference.Harm;
 import java.util.Locale;
 
-/** What a bug has done. A run has the first kind that fits, so that an accepted duplicate hides no loss. */
+/** The harm of a bug. A run has the first kind that fits, so that an accepted duplicate hides no loss. */
 public enum FindKind {
     CRASHED,
     STUCK,

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** What the explorations of earlier tests have judged in this build. Threading: any thread. */
+/** The results of the earlier tests of this build. Threading: any thread. */
 public final class OtherTests {
 
     /** For each fault at each moment, whether it has shown a bug. */

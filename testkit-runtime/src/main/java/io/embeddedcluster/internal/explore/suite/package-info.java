@@ -1,4 +1,4 @@
-/** What the explorations of one JVM share: their time, and their finds. */
+/** The explorations of one JVM share their time and their finds. */
 @NullMarked
 package io.embeddedcluster.internal.explore.suite;
 

@@ -1,4 +1,4 @@
-/** What the testkit needs to know about JUnit's launcher, and about the build tool that calls it. */
+/** Facts about JUnit's launcher, and about the build tool that calls it. */
 @NullMarked
 package io.embeddedcluster.internal.junit.platform;
 
