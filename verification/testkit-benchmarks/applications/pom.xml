@@ -18,6 +18,7 @@
   <modules>
     <module>plain</module>
     <module>spring</module>
+    <module>outbox</module>
     <module>embedded-kafka</module>
   </modules>
 

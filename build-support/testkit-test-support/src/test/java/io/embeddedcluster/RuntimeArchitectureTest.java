@@ -35,6 +35,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.overview",
             ".internal.explore",
             ".internal.explore.suite",
+            ".internal.explore.kept",
             ".internal.explore.run",
             ".internal.explore.cause",
             ".internal.explore.trial",

@@ -49,7 +49,7 @@ class KilledContextTest {
                         "just after OFFSET_COMMIT of group shipper",
                         "the application context were killed",
                         "with -Dembeddedcluster.brokers=3",
-                        "World world = DropIn.world();\nworld.faults().at(\"OFFSET_COMMIT of group shipper by client consumer-shipper-#\").onCall(3).inject(\"kill-context-after\");");
+                        "World world = DropIn.world();\n         world.faults().at(\"OFFSET_COMMIT of group shipper by client consumer-shipper-#\").onCall(3).inject(\"kill-context-after\");");
     }
 
     @Test

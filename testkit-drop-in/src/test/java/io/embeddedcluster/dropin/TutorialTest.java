@@ -52,6 +52,7 @@ class TutorialTest {
     void regressionTestFailsBeforeTheCorrection() {
         assertThat(Build.of(UncorrectedTestCase.class, Map.of()).failures)
                 .singleElement()
+                .satisfies(failure -> assertThat(failure).hasStackTraceContaining("Picture of the run: file:"))
                 .asString()
                 .contains("[\"coat\", \"coat\", \"hat\"]");
     }

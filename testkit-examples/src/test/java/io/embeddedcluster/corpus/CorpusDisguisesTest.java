@@ -67,8 +67,9 @@ class CorpusDisguisesTest {
                 .findFirst()
                 .orElseThrow();
         return summary.lines()
+                .map(String::strip)
                 .filter(line -> line.startsWith("world.faults()")
-                        || line.matches("  (violation|still undone at the test's deadline): .*"))
+                        || line.matches("(violation|still undone at the test's deadline): .*"))
                 .map(line -> line.replaceAll("\\.onCall\\(\\d+\\)|: .*", ""))
                 .distinct()
                 .toList();

@@ -33,6 +33,6 @@ class CorpusFindsTest {
                 .findFirst()
                 .orElse("no");
         Ledger.add(entry, Measure.FIND, seconds, finds);
-        assertThat(finds).as(entry.getName()).singleElement().asString().contains("\nFault: ");
+        assertThat(finds).as(entry.getName()).singleElement().asString().contains("\n  Fault  ");
     }
 }

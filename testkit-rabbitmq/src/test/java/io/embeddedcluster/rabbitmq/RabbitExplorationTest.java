@@ -85,7 +85,7 @@ class RabbitExplorationTest {
     void lossOfTheTransientInputOfTheTestIsNoFind() {
         EngineExecutionResults results = run(TransientInputTestCase.class);
 
-        assertThat(failures(results)).noneMatch(failure -> failure.contains("Fault: "));
+        assertThat(failures(results)).noneMatch(failure -> failure.contains("  Fault  "));
         assertThat(table(results)).contains("reached the test", "lose-leader");
     }
 

@@ -2,7 +2,9 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.source.TestCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +74,7 @@ final class SpringApplication extends HostedApplication {
         return Stream.of(context.getBeanDefinitionNames())
                 .flatMap(name ->
                         Stream.<Class<?>>iterate(context.getType(name, false), Objects::nonNull, Class::getSuperclass))
+                .distinct()
                 .filter(type -> !ofTests.have(type))
                 .map(Class::getName)
                 .collect(Collectors.toSet());
@@ -108,5 +111,20 @@ final class SpringApplication extends HostedApplication {
         if (test.hasApplicationContext() && !ClusterBeans.hasWorld(test.getApplicationContext())) {
             test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
         }
+    }
+
+    @Override
+    public void closeWithClusters() {
+        test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return test.hasApplicationContext();
+    }
+
+    @Override
+    public Map<String, Object> state() {
+        return BeanState.of(test.getApplicationContext(), TestCode.of(test.getTestClass()));
     }
 }

@@ -61,7 +61,7 @@ class KilledListenersTest {
     @Test
     void earlyAcknowledgementOfRabbitIsFound() {
         assertThat(summary(EarlyRabbitTestCase.class))
-                .containsPattern("Fault: just after ACK .*the application context were killed");
+                .containsPattern("  Fault  just after ACK .*the application context were killed");
     }
 
     abstract static class Shipper {

@@ -43,6 +43,7 @@ import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.peer.LeaderRequests;
@@ -471,6 +472,11 @@ public final class BrokerNode {
     /** {@return the status of one replica on this broker} */
     public Optional<ReplicaStatus> replica(TopicPartition topicPartition) {
         return replicas.view(topicPartition);
+    }
+
+    /** Deletes all committed records of a partition that this broker leads. Returns false if DeleteRecords would get an error. */
+    public boolean deleteRecords(TopicPartition topicPartition) {
+        return replicas.deleter().delete(topicPartition, -1).error() == ErrorCode.NONE;
     }
 
     /**

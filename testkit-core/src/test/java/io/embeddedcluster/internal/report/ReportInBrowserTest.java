@@ -109,8 +109,8 @@ class ReportInBrowserTest {
 
     private void openExploration() throws IOException {
         Album album = new Album(Picture.withoutFaults("a test", new LostOrder(false)));
-        album.add("lose-answer 2", Picture.ofCase("lose-answer 2", new LostOrder(true), "too few"), false, true);
-        album.add("close-after 1", Picture.ofCase("close-after 1", new LostOrder(true), ""), true, false);
+        album.add("lose-answer 2", Picture.ofCase("lose-answer 2", new LostOrder(true), "too few", 0), false, true);
+        album.add("close-after 1", Picture.ofCase("close-after 1", new LostOrder(true), "", 0), true, false);
         List<Grid.Case> cases = List.of(
                 planned("lose-answer", 1, "PASSED", "passed"),
                 planned("lose-answer", 2, "DEADLINE", "still undone"),

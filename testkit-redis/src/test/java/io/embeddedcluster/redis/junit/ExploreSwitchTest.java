@@ -41,7 +41,7 @@ class ExploreSwitchTest {
         results.testEvents()
                 .assertStatistics(tests -> tests.succeeded(3).failed(0).aborted(0));
         assertThat(failures(results)).singleElement().satisfies(failure -> {
-            assertThat(failure).hasMessageContaining("\nFault: just after INCR of key count (call 1), ");
+            assertThat(failure).hasMessageContaining("\n  Fault  just after INCR of key count (call 1), ");
             assertThat(failure.getSuppressed())
                     .anyMatch(note -> note.getMessage().contains("ShopTestCase#aCounts has found this failure"));
         });
@@ -90,11 +90,13 @@ class ExploreSwitchTest {
     void eachFindHasItsOwnJournalAndPage() throws IOException {
         Throwable first = failures(run(TwoBugsTestCase.class, ON)).get(0);
         List<Throwable> finds = Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
-                .filter(find -> find.getMessage().contains("\nFault: "))
+                .filter(find -> find.getMessage().contains("\n  Fault  "))
                 .toList();
 
         assertThat(finds).hasSize(2);
-        assertThat(finds).map(find -> noted(find, "Picture of the run: ")).doesNotHaveDuplicates();
+        assertThat(finds)
+                .map(find -> find.getMessage().split("  Page   ", -1)[1])
+                .doesNotHaveDuplicates();
         for (Throwable find : finds) {
             assertThat(Files.readString(Path.of(noted(find, "File with the whole journal: "))))
                     .contains(find.getMessage().contains("INCR of key coats") ? "coats" : "hats");

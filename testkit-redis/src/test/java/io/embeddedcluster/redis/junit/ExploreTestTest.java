@@ -53,28 +53,26 @@ import redis.clients.jedis.params.SetParams;
 class ExploreTestTest {
 
     @Test
-    void findHasThreeLinesAndCodeThatRepeatsItAndIsReportedOnce() throws IOException {
+    void findHasItsFactsAndCodeThatRepeatsItAndIsReportedOnce() throws IOException {
         EngineExecutionResults results = run(CounterTestCase.class);
 
         assertThat(failures(results))
                 .singleElement()
-                .satisfies(
-                        failure -> assertThat(failure.getMessage().lines())
-                                .satisfiesExactly(
-                                        line -> assertThat(line)
-                                                .startsWith("[count] expected: \"1\" but was: \"2\". Found in run "),
-                                        line -> assertThat(line)
-                                                .isEqualTo(
-                                                        "Fault: just after INCR of key count (call 1), the answer of redis-1 was lost with its connection."),
-                                        line -> assertThat(line)
-                                                .isEqualTo(
-                                                        "Cause: this run differs from the runs without faults: key count has \"2\", and \"1\" without faults (wrong); a server has executed INCR of key count more often."),
-                                        line -> assertThat(line).isEmpty(),
-                                        line -> assertThat(line).startsWith("To repeat it"),
-                                        line -> assertThat(line).isEmpty(),
-                                        line -> assertThat(line)
-                                                .isEqualTo(
-                                                        "world.faults().at(\"INCR of key count\").onCall(1).inject(\"lose-answer\");")));
+                .satisfies(failure -> assertThat(failure.getMessage())
+                        .startsWith("""
+WRONG  key count has "2", and "1" without faults.
+  Fault  just after INCR of key count (call 1), the answer of redis-1 was lost with its connection.
+""")
+                        .containsSubsequence(
+                                "\n  Then   ",
+                                "a server has executed INCR of key count more often.",
+                                "\n  Test   ExploreTestTest.java:",
+                                " [count] expected: \"1\" but was: \"2\". Found in run ",
+                                "\n  Cure   ",
+                                "docs/mistakes.md#a-write-is-done-twice",
+                                "\n  Again  To repeat it",
+                                "world.faults().at(\"INCR of key count\").onCall(1).inject(\"lose-answer\");",
+                                "\n  Page   file:"));
         assertThat(summary(results))
                 .contains("  violation: lose-answer [1]\n", "  violation like an earlier case: close-after [1]");
         assertThat(failures(run(RepeatingTestCase.class)))
@@ -110,7 +108,7 @@ class ExploreTestTest {
     @Test
     void causeNamesTheWriteThatAKillHasLeftBehind() {
         assertThat(summary(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", ONLY_WARN)))
-                .contains("list done lacks \"coat\" (lost)", "Steps of worker before the fault: SET of key mark.");
+                .contains("list done lacks \"coat\"", "Steps of worker before the fault: SET of key mark.");
     }
 
     @EmbeddedRedis(cluster = false)

@@ -84,7 +84,7 @@ class FoundBugsTest {
     @ValueSource(classes = {HeartbeatTestCase.class, OwnExceptionTestCase.class})
     void doubleCountIsAViolation(Class<?> testCase) {
         assertThat(explore(testCase))
-                .contains(" 1 violation, 0 deadlines, ", "key count has \"2\", and \"1\" without faults (wrong)");
+                .contains(" 1 violation, 0 deadlines, ", "key count has \"2\", and \"1\" without faults");
     }
 
     static class HeartbeatTestCase extends Shop {
@@ -167,7 +167,7 @@ class FoundBugsTest {
     }
 
     private static void assertFindsOfPopAndAdd(String summary) {
-        assertThat(summary.lines().filter(line -> line.startsWith("Fault: ")))
+        assertThat(summary.lines().filter(line -> line.startsWith("  Fault  ")))
                 .anyMatch(line -> line.contains("LPOP"))
                 .anyMatch(line -> line.contains("SADD"))
                 .hasSize(2);
@@ -212,9 +212,7 @@ class FoundBugsTest {
     @Test
     void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
         assertThat(summary(run(SurplusTestCase.class, ONLY_WARN)))
-                .contains(
-                        "  violation: kill-instance-after [2]",
-                        "list shipped has 5 values, and 3 without faults (doubled)");
+                .contains("  violation: kill-instance-after [2]", "list shipped has 5 values, and 3 without faults");
         assertThat(summary(run(HastyTestCase.class, ONLY_WARN)))
                 .contains(" 0 violations, 0 deadlines, ", "passed: kill-instance-after [1, 2, 3]");
     }

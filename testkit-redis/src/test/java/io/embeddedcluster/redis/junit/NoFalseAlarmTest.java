@@ -217,7 +217,7 @@ class NoFalseAlarmTest {
     @Tag("comparison")
     void faultIsNotBlamedForATestThatFailsInAFifthOfItsRuns() {
         assertThat(failures(run(FlakyTestCase.class, NO_PAIRS)))
-                .noneMatch(failure -> String.valueOf(failure.getMessage()).contains("\nFault: "));
+                .noneMatch(failure -> String.valueOf(failure.getMessage()).contains("\n  Fault  "));
     }
 
     static class FlakyTestCase extends Shop {

@@ -8,15 +8,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The console shows one line of progress, the summary, and the output of a run that has failed. */
+/** The console shows one line of progress, each find, and the summary. */
 @Timeout(300)
 @Tag("slow")
 @Isolated("replaces the standard output")
@@ -37,14 +40,18 @@ class QuietExplorationTest {
     }
 
     @Test
-    void onlyAFailedRunPrintsItsOutput() {
+    void outputOfAFindGoesIntoAFile() throws IOException {
         List<String> green = output(GreenTestCase.class);
 
         assertThat(green.get(0)).matches("Exploring .*GreenTestCase#test: in .*, with skipped time, for up to 60 s");
         assertThat(green.get(1)).startsWith("Exploration of ");
         assertThat(green).doesNotContain(CHATTER);
         assertThat(output(GreenTestCase.class, WITHOUT_WORKERS)).doesNotContain(CHATTER);
-        assertThat(output(RedTestCase.class)).containsOnlyOnce(CHATTER);
+        List<String> red = output(RedTestCase.class);
+        assertThat(red).doesNotContain(CHATTER);
+        assertThat(Files.readString(Path.of(red.get(1).replace("Output of the application: ", ""))))
+                .containsOnlyOnce(CHATTER);
+        assertThat(red.get(2)).matches("Confirmed after \\d+ s: WRONG  key count .*");
     }
 
     @EmbeddedRedis(cluster = false)

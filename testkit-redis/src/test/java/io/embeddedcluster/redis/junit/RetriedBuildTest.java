@@ -32,7 +32,7 @@ class RetriedBuildTest {
         "embeddedcluster.explore=true", "embeddedcluster.explore.seconds=1", WITHOUT_WORKERS
     };
     private static final String KEPT = " has failed in this build, and a retry does not undo this failure: ";
-    private static final String FIND = "\nFault: just after INCR of key count (call 1), ";
+    private static final String FIND = "\n  Fault  just after INCR of key count (call 1), ";
 
     /** Surefire selects the failed tests and containers by their unique ids. */
     private static EngineExecutionResults retry(EngineExecutionResults attempt) {

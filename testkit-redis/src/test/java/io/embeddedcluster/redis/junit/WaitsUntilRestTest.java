@@ -80,7 +80,7 @@ class WaitsUntilRestTest {
                 .contains(
                         "SADD of key paid\n  passed: lose-request [1]",
                         "SADD of key packed\n  still undone at the test's deadline: lose-request [1]",
-                        "key packed lacks \"coat\" (lost)");
+                        "key packed lacks \"coat\"");
     }
 
     abstract static class Configured extends Shop {

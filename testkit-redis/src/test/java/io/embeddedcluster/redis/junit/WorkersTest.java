@@ -20,7 +20,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -62,11 +61,10 @@ class WorkersTest {
         assertThat(failures(results)).singleElement().satisfies(failure -> {
             assertThat(failure.getCause()).isInstanceOf(AssertionError.class).hasMessageContaining("[count]");
             assertThat(failure.getSuppressed())
-                    .anyMatch(note -> note.getMessage().contains("Picture of the run: "));
+                    .anyMatch(note -> note.getMessage().contains("File with the whole journal: "));
         });
         assertThat(summary(results)).doesNotContain("The cases run", "not tried: lose-request");
-        Path ofFind = pathAfter(
-                "Picture of the run: ", Arrays.toString(failures(results).get(0).getSuppressed()));
+        Path ofFind = pathAfter("  Page   ", failures(results).get(0).getMessage());
         assertThat(Files.readString(ofFind)).contains("class=\"without-faults\"");
         assertThat(ReportPages.facts(ofFind)).contains("\"HIT\",\"label\":\"lose-answer at INCR\"");
         int passedIndex = Explorations.cases(results).indexOf("lose-request at the middle INCR of key count");
@@ -165,7 +163,7 @@ class WorkersTest {
             assertThat(failure.getSuppressed())
                     .extracting(Throwable::getMessage)
                     .anyMatch(note -> note.contains("So the testkit reports it from a worker"))
-                    .anyMatch(note -> note.contains("Picture of the run: "));
+                    .anyMatch(note -> note.contains("File with the whole journal: "));
         });
     }
 

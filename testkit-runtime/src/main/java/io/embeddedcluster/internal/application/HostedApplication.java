@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.application;
 
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -66,4 +67,13 @@ public abstract class HostedApplication {
 
     /** Closes the application if it runs, so that its next test gets a new application. */
     public abstract void close();
+
+    /** As {@link #close}, but also for an application that has the clusters of an annotation. */
+    public abstract void closeWithClusters();
+
+    /** {@return whether the application runs} */
+    public abstract boolean isRunning();
+
+    /** {@return the memory of the application, by names such as {@code the field Mailer.sent}} An unreadable part equals nothing. */
+    public abstract Map<String, Object> state();
 }

@@ -38,6 +38,7 @@ public final class SettingNames {
             "embeddedcluster.explore",
             "embeddedcluster.explore.also",
             "embeddedcluster.explore.minutes",
+            "embeddedcluster.explore.context",
             "embeddedcluster.explore.except",
             "embeddedcluster.explore.fail",
             "embeddedcluster.explore.seconds",

@@ -169,6 +169,11 @@ public interface Engine extends AutoCloseable {
     /** Called between two tests that build on one another. The history no longer has the findings that it has now, but losses of data stay. */
     default void forgetEarlierFindings() {}
 
+    /** Deletes the messages that a new consumer could read again. Returns false if such messages can remain. */
+    default boolean deleteOldMessages() {
+        return true;
+    }
+
     /** {@return random numbers that depend only on this seed and name} */
     RandomGenerator random(long seed, String name);
 

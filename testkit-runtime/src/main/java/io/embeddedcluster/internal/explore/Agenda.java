@@ -52,6 +52,7 @@ final class Agenda {
 
     private final Map<Case, Integer> latestTurns = new HashMap<>();
     private final Set<String> names = new HashSet<>();
+    private final Set<String> begun = new HashSet<>();
     private final Set<String> learned = new HashSet<>();
     private final Set<String> seen = new HashSet<>();
     private final Map<String, Double> worths = new HashMap<>();
@@ -85,8 +86,16 @@ final class Agenda {
     }
 
     Case take() {
+        Case next = choose();
+        begun.add(kindOf(next));
+        return next;
+    }
+
+    private Case choose() {
         takenCount++;
-        if (!planned.isEmpty() && (takenCount <= EarlierResults.FIXED_CASES || earlier.wasSuspicious(planned.get(0)))) {
+        if (!planned.isEmpty()
+                && ((takenCount <= EarlierResults.FIXED_CASES && !goesDeeper(planned.get(0)))
+                        || earlier.wasSuspicious(planned.get(0)))) {
             return planned.remove(0);
         }
         if (!onErrorPaths.isEmpty() && (planned.isEmpty() || takenCount % TURN_OF_ERROR_PATHS == 0)) {
@@ -99,10 +108,20 @@ final class Agenda {
         int best = IntStream.range(0, waiting.size())
                 .boxed()
                 .min(Comparator.comparingInt((Integer index) -> earlier.turnOf(waiting.get(index)))
+                        .thenComparing(index -> goesDeeper(waiting.get(index)))
                         .thenComparing(index -> canWait(waiting.get(index)))
                         .thenComparingDouble(index -> (takenCount + index) / promise(waiting.get(index))))
                 .orElseThrow();
         return waiting.remove(best);
+    }
+
+    /** Each moment meets each fault once, before a further call or a pair. */
+    private boolean goesDeeper(Case waiting) {
+        return waiting.aims().size() > 1 || begun.contains(kindOf(waiting));
+    }
+
+    private static String kindOf(Case any) {
+        return any.faults() + " " + any.moment();
     }
 
     private boolean canWait(Case waiting) {

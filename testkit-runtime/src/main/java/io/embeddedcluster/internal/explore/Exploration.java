@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param own executes the runs whose failures the user sees, in real time
  * @param workers execute the other runs, if the test passes there
- * @param progress gets one line when the search begins, and one more if the test has stores that the testkit has not created
+ * @param progress gets one line when the search begins, one line for each find, and one line if the test has stores that the testkit has not created
  */
 public record Exploration(
         ExplorationSpec spec,
@@ -92,9 +93,14 @@ public record Exploration(
                 (pair, second) -> (skipsTime || !second.needsSkippedTime())
                         && (second.isOnErrorPath() || !spec.endsWithPlan())
                         && isWanted(pair));
+        // A kept application would work on a foreign store between two runs.
+        workers.filter(any -> skipsTime && warning.isEmpty()).ifPresent(Workers::keepContexts);
         Album album = new Album(calibrated.second().page());
-        Search search = new Search(this, agenda, calibrated.way(), baselines.with(hold), runs, album, beginNanos);
-        search.run(limit);
+        Supplier<Duration> clock = () -> Duration.ofNanos(System.nanoTime() - beginNanos);
+        // The start of the workers, and the ways that have failed, must not use up the time of the cases.
+        SearchTime searchTime = new SearchTime(limit, workers.isPresent() ? clock.get() : Duration.ZERO, clock);
+        Search search = new Search(this, agenda, calibrated.way(), baselines.with(hold), runs, album, searchTime);
+        search.run();
         List<Summary.Row> rows = Stream.of(
                         plan.cases().stream().map(planned -> earlier.row(planned, search.result(planned))),
                         agenda.beyondPlan().stream()
@@ -117,7 +123,7 @@ public record Exploration(
                                         .anyMatch(planned -> planned.faults().equals(name)))
                                 .map(name -> "Only some deployments have the fault " + name + ". To try it, set "
                                         + ExplorationSpec.ALSO + "=" + name + "."),
-                        workers.stream().flatMap(given -> given.remark().stream()),
+                        workers.stream().flatMap(given -> given.remarks().stream()),
                         RunData.remarkOnUnrestored(
                                 workers.map(Workers::unrestored).orElse(List.of()))
                                 .stream(),
@@ -136,7 +142,7 @@ public record Exploration(
                                         "faults before the test method, because the test has stores that the testkit does not restore")
                                 .filter(any -> !whole.all().allMatch(isHarmless)))
                 .toList();
-        Duration time = Duration.ofNanos(System.nanoTime() - beginNanos);
+        Duration time = clock.get();
         return new Explored(
                 new Summary(spec.test(), spec.shard(), runs.count(), time, rows, "", remarks, untriedKinds, false),
                 album,

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.cause.Find;
 import io.embeddedcluster.internal.explore.judge.Confirmation;
 import io.embeddedcluster.internal.explore.judge.Controls;
 import io.embeddedcluster.internal.explore.judge.FindKind;
@@ -37,8 +38,6 @@ import java.util.stream.Stream;
  * <p>Threading: the thread of the exploration; the runs can have other threads.
  */
 final class Search {
-    /** A find whose run needs more time than this is not shown in real time. */
-    private static final Duration LONGEST_SHOWN = Duration.ofMinutes(1);
 
     /** A find that has come in each repeat gets so many runs to show itself. A rarer find gets more runs. */
     private static final int SHOWING_TRIES = 3;
@@ -57,7 +56,7 @@ final class Search {
     private final Baselines baselines;
     private final Runs runs;
     private final Album album;
-    private final long beginNanos;
+    private final SearchTime time;
     private final Map<Case, JudgedCase> results = new LinkedHashMap<>();
 
     /** For the signature of each find, the result of a case that fails alike. */
@@ -68,11 +67,10 @@ final class Search {
     private final Map<String, AssertionError> failuresOfWorkers = new LinkedHashMap<>();
     private Controls controls = new Controls(2, 0);
     private String firstFailureWithoutFault = "";
-    private Duration limit = Duration.ZERO;
-    private long givenBackUntilNanos = System.nanoTime();
+
     private boolean isStopped;
 
-    private record OpenRun(Case planned, int number, Way way, long beginNanos, CompletableFuture<Outcome> end) {}
+    private record OpenRun(Case planned, int number, Way way, Duration begin, CompletableFuture<Outcome> end) {}
 
     Search(
             Exploration exploration,
@@ -81,19 +79,17 @@ final class Search {
             Baselines baselines,
             Runs runs,
             Album album,
-            long beginNanos) {
+            SearchTime time) {
         this.album = album;
         this.agenda = agenda;
         this.exploration = exploration;
         this.way = way;
         this.baselines = baselines;
         this.runs = runs;
-        this.beginNanos = beginNanos;
+        this.time = time;
     }
 
-    void run(Duration time) {
-        // The start of the workers, and the ways that have failed, must not use up the time of the cases.
-        limit = time.plus(exploration.workers().isPresent() ? elapsed() : Duration.ZERO);
+    void run() {
         while (hasNextCase()) {
             // Even a test that is slower than the limit meets one fault.
             if (isStopped || (isTimeOver() && !(results.isEmpty() && open.isEmpty()))) {
@@ -149,12 +145,8 @@ final class Search {
                 .orElse(exploration.own());
     }
 
-    private Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - beginNanos);
-    }
-
     private boolean isTimeOver() {
-        return elapsed().compareTo(limit) >= 0 || exploration.suite().budget().isSpent();
+        return time.isOver() || exploration.suite().budget().isSpent();
     }
 
     /** A fault that has shown a bug at a moment would show it again at other occurrences, and in each pair. */
@@ -174,7 +166,7 @@ final class Search {
                 planned,
                 runs.count() + 1,
                 how,
-                System.nanoTime(),
+                time.elapsed(),
                 runs.begin(how.runner(), FaultRun.first(planned, baselines, album.wantsPassed())));
     }
 
@@ -202,24 +194,17 @@ final class Search {
                 result.result() == Result.PASSED,
                 result.result().isFind());
         results.put(next.planned(), result.with(Picture.NONE));
-        if (result.result().isFind() && exploration.workers().isPresent()) {
-            giveTimeBack(next);
+        if (exploration.workers().isPresent() && (result.result().isFind() || result.result() == Result.NOT_REPEATED)) {
+            time.giveBack(next.begin());
         }
         isStopped |= result.result() == Result.NOT_TRIED
                 || (result.result().isFind() && exploration.spec().endsAtFirstFind());
     }
 
-    /** A worker that hangs, or a find that waits in real time, must not use up the time of the other cases. Runs can overlap, so no time counts twice. */
-    private void giveTimeBack(OpenRun run) {
-        long nowNanos = System.nanoTime();
-        limit = limit.plusNanos(Math.min(nowNanos - run.beginNanos(), nowNanos - givenBackUntilNanos));
-        givenBackUntilNanos = nowNanos;
-    }
-
     private JudgedCase judge(OpenRun run) {
         Outcome first = runs.await(run.end());
         if (first.ending() == Ending.LOST) {
-            giveTimeBack(run);
+            time.giveAllBack(run.begin());
         }
         if (first.ending() == Ending.FAILED_OUTSIDE
                 && first.report().isEmpty()
@@ -337,6 +322,10 @@ final class Search {
             return judged;
         }
 
+        private boolean skipsTime() {
+            return run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME;
+        }
+
         private boolean bearsLostRequest() {
             return planned.withLostRequests()
                     .flatMap(other -> runs.execute(run.way().runner(), FaultRun.comparing(other, baselines))
@@ -355,7 +344,8 @@ final class Search {
         }
 
         private JudgedCase confirm() {
-            Optional<Result> result = confirmation.result(controls, isTimeOver());
+            Optional<Result> result =
+                    confirmation.result(controls, isTimeOver() || (skipsTime() && time.isOverFor(run.begin())));
             if (result.isEmpty()) {
                 return repeat().orElseGet(this::confirm);
             }
@@ -411,21 +401,20 @@ final class Search {
         private JudgedCase show(Result result) {
             ExplorationSpec spec = exploration.spec();
             boolean failsTest = spec.failures().has(result);
-            boolean isTooLong = run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME
-                    && runReport.time().compareTo(LONGEST_SHOWN) > 0;
-            String when =
-                    "run " + run.number() + ", and confirmed after " + elapsed().toSeconds() + " s";
+            boolean isTooLong = skipsTime() && !time.allows(runReport.time());
+            String when = "run " + run.number() + ", and confirmed after "
+                    + time.elapsed().toSeconds() + " s";
             Showing showing = new Showing(
                     result,
                     confirmation,
                     when,
+                    runReport.line(),
                     spec.accepted().hint(spec.test(), planned, FindKind.of(runReport.record())),
                     failsTest,
                     isTooLong,
                     album.withoutFaults());
-            boolean isQuick = result == Result.VIOLATION
-                    && runReport.longestHold().isZero()
-                    && run.way().place() == Way.Place.WORKERS_THAT_SKIP_TIME;
+            boolean isQuick =
+                    result == Result.VIOLATION && runReport.longestHold().isZero() && skipsTime();
             boolean needsRealTime = (failsTest || isQuick) && !isTooLong && !planned.isInSetUp();
             int tries = SHOWING_TRIES * confirmation.repeats().size() / confirmation.failureCount();
             Runner runner = needsRealTime ? runnerInRealTime() : run.way().runner();
@@ -456,13 +445,17 @@ final class Search {
 
         private JudgedCase found(Showing showing, Outcome shown) {
             shown.report().ifPresent(report -> failuresOfWorkers.put(planned.name(), report));
+            exploration
+                    .progress()
+                    .accept("Confirmed after " + time.elapsed().toSeconds() + " s: "
+                            + shown.text().lines().findFirst().orElse("") + " (" + planned.name() + ")");
             Result same = showing.result().again();
             signatures.put(runReport.signature(), same);
             shown.runReport().ifPresent(again -> signatures.put(again.signature(), same));
             return new JudgedCase(
                     showing.result(),
                     showing.failsTest()
-                            ? shown.text().lines().findFirst().orElse("")
+                            ? Find.inOneLine(shown.text())
                             : shown.text().strip(),
                     List.of(),
                     runReport.signature(),

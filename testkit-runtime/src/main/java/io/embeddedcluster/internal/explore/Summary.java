@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,9 +112,9 @@ public record Summary(
         return rows.stream().noneMatch(row -> row.result().isJudged());
     }
 
-    /** {@return whether the test must wait for the next build} */
+    /** {@return whether the test must wait for the next build} In each release, only this obstacle names the setting. */
     public boolean isPostponed() {
-        return obstacle.equals(NO_TIME);
+        return obstacle.contains(Budget.MINUTES);
     }
 
     /** {@return the reason and the remedy, if no case was judged} */
@@ -174,7 +175,7 @@ public record Summary(
     private String firstLine() {
         long acceptedCount = count(Result.Category.ACCEPTED);
         return title() + "judged "
-                + rows.stream().filter(row -> row.result().isJudged()).count() + " of " + number(rows.size(), "case")
+                + count(Result::isJudged) + " of " + number(rows.size(), "case")
                 + " in " + time.toSeconds() + " s: "
                 + count(Result.Category.PASSED) + " passed, "
                 + number(count(Result.Category.VIOLATION), "violation") + ", "
@@ -187,7 +188,7 @@ public record Summary(
 
     /** {@return one line with the number of finds, or with the fact that there is no result} */
     public String lastLine() {
-        long findCount = rows.stream().filter(row -> row.result().isFind()).count();
+        long findCount = count(Result::isFind);
         if (!obstacle.isEmpty() || isWithoutResult()) {
             return "Result: " + (obstacle.isEmpty() ? "no case could be judged." : "not explored.");
         }
@@ -209,7 +210,12 @@ public record Summary(
     }
 
     private long count(Result.Category category) {
-        return rows.stream().filter(row -> row.result().category() == category).count();
+        return count(result -> result.category() == category);
+    }
+
+    /** {@return the number of the cases with some results} */
+    public long count(Predicate<Result> isCounted) {
+        return rows.stream().map(Row::result).filter(isCounted).count();
     }
 
     /** {@return a count with its noun} */

@@ -22,8 +22,11 @@ public interface Workers {
     /** {@return a runner that gives each open run a worker, and prefers the worker whose run has ended last} */
     Runner runner(boolean skipsTime);
 
-    /** {@return a sentence that says why a worker could not skip time} */
-    Optional<String> remark();
+    /** Lets later cases share an application context, unless the settings forbid it. */
+    void keepContexts();
+
+    /** {@return sentences that say why a worker could not skip time or keep a context} */
+    List<String> remarks();
 
     /** {@return what the runs so far have changed in databases, and the workers could not undo} */
     List<String> unrestored();

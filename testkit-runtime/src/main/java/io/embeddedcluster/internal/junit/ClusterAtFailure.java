@@ -58,8 +58,8 @@ public final class ClusterAtFailure extends Exception {
             return failure;
         }
         try (JoinedWorld world = new JoinedWorld(
-                clusters.stream().<RunningCluster>map(Shown::cluster).toList(),
-                test.map(TestWorlds::links).orElse(List.of()))) {
+                clusters.stream().<RunningCluster>map(Shown::cluster).toList(), links(test))) {
+            boolean isFind = test.filter(FailureFile::isOfFind).isPresent();
             HistoryAtFailure history = new HistoryAtFailure(world, failure, sinceMicros);
             Throwable thrown =
                     test.filter(context -> context.getStore(NAMESPACE).get(Throwable.class) == null)
@@ -71,12 +71,8 @@ public final class ClusterAtFailure extends Exception {
                     + "To repeat this run with the same seed: "
                     + new RepeatCommand(System.getProperties())
                             .of(test.map(ClusterAtFailure::name).orElse(""), options(clusters))
-                    + history.report()
-                    + story(world, clusters, String.valueOf(failure.getMessage()))
-                    + test.map(context -> "\nPicture of the run: "
-                                    + FailureFile.writePage(context, world.timeline(), failure, sinceMicros)
-                                    + "\nFile with the whole journal: "
-                                    + FailureFile.writeJournal(context, world.timeline()))
+                    + (isFind ? "" : history.report() + story(world, clusters, String.valueOf(failure.getMessage())))
+                    + test.map(context -> files(context, world, failure, sinceMicros))
                             .orElse("")));
             return thrown;
         } catch (RuntimeException | OutOfMemoryError unable) {
@@ -85,9 +81,23 @@ public final class ClusterAtFailure extends Exception {
         }
     }
 
+    /** A find names its page itself. */
+    private static String files(ExtensionContext test, JoinedWorld world, Throwable failure, long sinceMicros) {
+        String page = FailureFile.writePage(test, world.timeline(), failure, sinceMicros);
+        return (String.valueOf(failure.getMessage()).contains(page) ? "" : "\nPicture of the run: " + page)
+                + "\nFile with the whole journal: " + FailureFile.writeJournal(test, world.timeline());
+    }
+
     /** Says that the exception of this test must keep its type, so that the findings of a history cannot come before its message. */
     public static void keepException(ExtensionContext test) {
         test.getStore(NAMESPACE).put(Throwable.class, true);
+    }
+
+    private static List<RunningCluster> links(Optional<ExtensionContext> test) {
+        return test.flatMap(TestWorlds::undeclared)
+                .map(JoinedWorld::links)
+                .or(() -> test.map(TestWorlds::links))
+                .orElse(List.of());
     }
 
     private static String name(ExtensionContext test) {

@@ -102,6 +102,7 @@ public final class ConfigurationParameters {
                 ExplorationSpec.EXCEPT,
                 ExplorationSpec.FAIL,
                 WorkerSettings.WORKERS,
+                WorkerSettings.CONTEXT,
                 WorkerSettings.TIME));
         numbers.forEach(number -> names.add(prefix + number));
         return names;

@@ -196,7 +196,8 @@ final class EndedTest {
         Optional<Explored> explored;
         try {
             fresh.replaceClustersOfOwner(0);
-            explored = exploration.run((run, seed) -> execute(new Execute(test, run, seed, false), runs), test, suite);
+            explored = exploration.run(
+                    (run, seed) -> execute(new Execute(test, run, seed, false, false), runs), test, suite);
         } catch (PlanException refusal) {
             return Explored.notAtAll(spec, String.valueOf(refusal.getMessage()));
         }
@@ -222,11 +223,7 @@ final class EndedTest {
             runs.add(nested);
             return nested.find().isPresent() || nested.otherFailure().isPresent();
         };
-        if (run.showsFind()) {
-            boolean unusedHasFailed = execution.getAsBoolean();
-        } else {
-            QuietConsole.unlessFailed(test, execution);
-        }
+        QuietConsole.unlessFailed(test, run, execution);
         return CompletableFuture.completedFuture(
                 runs.get(runs.size() - 1).otherFailure().isPresent()
                         ? run.outcome().withFailedCleanup()

@@ -144,11 +144,7 @@ public abstract class ExploreTemplate implements FaultTemplate {
             runs.beginRun(seed);
             RunInvocation invocation = new RunInvocation(run, () -> {});
             return runs.undoAfter(() -> {
-                if (run.showsFind()) {
-                    execute(invocation);
-                } else {
-                    executeQuietly(invocation);
-                }
+                QuietConsole.unlessFailed(runs.template(), run, () -> fails(invocation));
                 return invocation.outcome(runs.areParallel());
             });
         }
@@ -180,19 +176,17 @@ public abstract class ExploreTemplate implements FaultTemplate {
         }
 
         private void executeQuietly(WatchedInvocation invocation) {
-            QuietConsole.unlessFailed(runs.template(), () -> {
-                execute(invocation);
-                return invocation.failure().isPresent();
-            });
+            QuietConsole.unlessFailed(runs.template(), () -> fails(invocation));
         }
 
-        /** An application context must not work beside the workers. */
-        private void execute(WatchedInvocation invocation) {
+        /** Executes an invocation. Afterwards, its application context must not work beside the workers. */
+        private boolean fails(WatchedInvocation invocation) {
             junit.accept(invocation);
             if (runs.declarations().get(0).otherOwner().isPresent()) {
                 invocation.end(runs.areParallel()).join();
                 runs.replaceClustersOfOwner(0);
             }
+            return invocation.failure().isPresent();
         }
     }
 }

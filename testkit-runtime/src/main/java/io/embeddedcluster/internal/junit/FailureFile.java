@@ -64,9 +64,8 @@ public final class FailureFile {
      */
     static String writePage(ExtensionContext test, Timeline timeline, Throwable failure, long beginMicros) {
         try {
-            // In a URL, the # before the number of a run would end the path.
-            Path file =
-                    Files.createDirectories(reports()).resolve(nameOfRun(test).replace("#", "") + ".html");
+            Files.createDirectories(reports());
+            Path file = pageOf(test);
             Report report = new Report(name(test), failure.toString(), beginMicros);
             try (OutputStream out = new FileOutputStream(file.toFile())) {
                 Picture withoutFaults = test.getStore(NAMESPACE).get(Picture.class, Picture.class);
@@ -75,6 +74,33 @@ public final class FailureFile {
             return file.toUri().toString();
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             return "could not be written: " + e;
+        }
+    }
+
+    /** In a URL, the # before the number of a run would end the path. */
+    static Path pageOf(ExtensionContext test) {
+        return reports().resolve(nameOfRun(test).replace("#", "") + ".html");
+    }
+
+    static boolean isOfFind(ExtensionContext test) {
+        return test.getStore(NAMESPACE).get(Picture.class) != null;
+    }
+
+    /** Writes what the application has printed in the run of a find. Returns the text for the console, which is the output itself if the file cannot be written. */
+    static String writeOutput(ExtensionContext test, String run, String output) {
+        try {
+            return output.isBlank()
+                    ? ""
+                    : "Output of the application: "
+                            + Files.writeString(
+                                    Files.createDirectories(reports())
+                                            .resolve(FileName.ofTest(name(test) + "." + FileName.ofWords(run))
+                                                    + ".output.txt")
+                                            .toAbsolutePath(),
+                                    output)
+                            + "\n";
+        } catch (IOException unwritable) {
+            return output;
         }
     }
 

@@ -141,7 +141,7 @@ abstract class FailureReports
                 .<ClusterAtFailure.Shown<?>>flatMap(declaration -> shown(declaration).stream())
                 .toList();
         List<ClusterAtFailure.Shown<?>> clusters =
-                Stream.concat(declared.stream(), undeclared(declared)).toList();
+                Stream.concat(declared.stream(), undeclared(context, declared)).toList();
         if (clusters.isEmpty()) {
             return failure;
         }
@@ -153,8 +153,9 @@ abstract class FailureReports
                 failure, clusters, Optional.of(context), sinceMicros == null ? 0 : sinceMicros);
     }
 
-    private static Stream<ClusterAtFailure.Shown<?>> undeclared(List<ClusterAtFailure.Shown<?>> declared) {
-        return UndeclaredRun.current().flatMap(UndeclaredRun::world).stream()
+    private static Stream<ClusterAtFailure.Shown<?>> undeclared(
+            ExtensionContext context, List<ClusterAtFailure.Shown<?>> declared) {
+        return TestWorlds.undeclared(context).stream()
                 .flatMap(world -> world.clusters().stream().skip(declared.size()))
                 .map(cluster -> new ClusterAtFailure.Shown<>(Optional.empty(), cluster));
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.RunData;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,7 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
         declarations.stream()
                 .findFirst()
                 .flatMap(ClusterDeclaration::otherOwner)
+                .filter(any -> KeptContext.started().isEmpty())
                 .ifPresent(owner -> owner.replace(template, seed));
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.explore.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.explore.trial.Dismissal;
@@ -77,6 +78,7 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
                     .use(new RequestCallers(
                             Optional.of(watch),
                             hosted.map(HostedApplication::sourcesOfTest).orElse(Set.of())));
+            KeptContext.started().ifPresent(kept -> kept.testBegins(world()));
             action.run();
         };
         UndeclaredRun.current()
@@ -139,5 +141,10 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context) implements Tr
     @Override
     public String symptom(Throwable failure) {
         return Symptom.of(failure, context).toString();
+    }
+
+    @Override
+    public Optional<String> page() {
+        return Optional.of(FailureFile.pageOf(context).toUri().toString());
     }
 }

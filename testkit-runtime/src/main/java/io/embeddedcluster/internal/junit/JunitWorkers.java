@@ -48,6 +48,8 @@ final class JunitWorkers implements Workers {
     private final Set<WorkerJvm> busy = ConcurrentHashMap.newKeySet();
     private final AtomicReference<String> againstJumps = new AtomicReference<>("");
     private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<String> againstKeeping = new AtomicReference<>("");
+    private boolean keepsContext;
     private List<Runnable> lentPorts = List.of();
     private volatile boolean haveTemporaryFiles = true;
 
@@ -91,14 +93,16 @@ final class JunitWorkers implements Workers {
         return new Runner() {
             @Override
             public CompletableFuture<Outcome> begin(Run run, long seed) {
-                return JunitWorkers.this.begin(command, new Execute(test, run, seed, false), new CountDownLatch(0));
+                return JunitWorkers.this.begin(
+                        command, new Execute(test, run, seed, false, keepsContext), new CountDownLatch(0));
             }
 
             @Override
             public List<CompletableFuture<Outcome>> beginTogether(List<? extends Run> runs, long seed) {
                 CountDownLatch meeting = new CountDownLatch(runs.size());
                 return runs.stream()
-                        .map(run -> JunitWorkers.this.begin(command, new Execute(test, run, seed, true), meeting))
+                        .map(run ->
+                                JunitWorkers.this.begin(command, new Execute(test, run, seed, true, false), meeting))
                         .toList();
             }
         };
@@ -147,13 +151,17 @@ final class JunitWorkers implements Workers {
             }
             Executed executed = (Executed) answer;
             againstJumps.compareAndSet("", executed.obstacle());
+            againstKeeping.compareAndSet("", executed.againstKeeping());
             unrestored.addAll(executed.unrestored());
             if (!executed.hasTemporaryFiles()
                     && !order.run().hasFaults()
                     && executed.outcome().hasPassed()) {
                 haveTemporaryFiles = false;
             }
-            if (executed.outcome().report().isPresent()) {
+            if (executed.outcome().isReported()) {
+                System.out.print(
+                        FailureFile.writeOutput(context, order.run().name(), String.join("\n", worker.output())));
+            } else if (executed.outcome().report().isPresent()) {
                 printOutput(order.run(), worker, List.of());
             }
             isUsable = !executed.isSpoiled() && executed.outcome().leavesWorkerUsable(order.run());
@@ -191,10 +199,22 @@ final class JunitWorkers implements Workers {
     }
 
     @Override
-    public Optional<String> remark() {
-        return Optional.ofNullable(againstJumps.get())
+    public void keepContexts() {
+        keepsContext = settings.keepsContext();
+    }
+
+    @Override
+    public List<String> remarks() {
+        return Stream.concat(
+                        remark("The workers could not skip all idle time", againstJumps),
+                        remark("Each case needs a new application context", againstKeeping))
+                .toList();
+    }
+
+    private static Stream<String> remark(String fact, AtomicReference<String> reason) {
+        return Stream.ofNullable(reason.get())
                 .filter(text -> !text.isEmpty())
-                .map(text -> "The workers could not skip all idle time, because " + text + ".");
+                .map(text -> fact + ", because " + text + ".");
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.run.Run;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Holds back what a run prints in the test's own JVM, until the run is known to have failed. Threading: any thread can print. */
@@ -26,6 +29,18 @@ final class QuietConsole extends OutputStream {
      * @param run returns whether it has failed
      */
     static void unlessFailed(ExtensionContext test, BooleanSupplier run) {
+        hold(test, run, UnaryOperator.identity());
+    }
+
+    /** As above, but the output of a find goes into a file. */
+    static void unlessFailed(ExtensionContext test, Run run, BooleanSupplier execution) {
+        hold(
+                test,
+                execution,
+                output -> run.outcome().isReported() ? FailureFile.writeOutput(test, run.name(), output) : output);
+    }
+
+    private static void hold(ExtensionContext test, BooleanSupplier run, UnaryOperator<String> forConsole) {
         if (test.getConfigurationParameter(SecondJunit.PARALLEL, Boolean::valueOf)
                 .orElse(false)) {
             boolean unusedHasFailed = run.getAsBoolean();
@@ -39,19 +54,21 @@ final class QuietConsole extends OutputStream {
         try {
             hasFailed = run.getAsBoolean();
         } finally {
-            System.setOut(out.release(hasFailed));
-            System.setErr(err.release(hasFailed));
+            String output = out.release() + err.release();
+            System.setOut(out.console);
+            System.setErr(err.console);
+            if (hasFailed) {
+                out.console.print(forConsole.apply(output));
+            }
         }
     }
 
     /** A logger can keep this stream for ever, so it passes later output on. */
-    private synchronized PrintStream release(boolean prints) {
+    private synchronized String release() {
         isHolding = false;
-        if (prints) {
-            console.print(held);
-        }
+        String output = held.toString(Charset.defaultCharset());
         held.reset();
-        return console;
+        return output;
     }
 
     @Override

@@ -84,4 +84,13 @@ public final class TestWorlds {
                 .filter(link -> !ClusterParts.of(link).engine().isClosed())
                 .toList();
     }
+
+    /** {@return the world of the present run of the switch, or the world that a test without annotations has made itself} */
+    static Optional<JoinedWorld> undeclared(ExtensionContext test) {
+        return UndeclaredRun.current()
+                .flatMap(UndeclaredRun::world)
+                .or(() -> JoinedWorld.lastOfUser()
+                        .filter(any -> test.getTestMethod().isPresent()
+                                && declarations(test).isEmpty()));
+    }
 }

@@ -1,6 +1,9 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.explore.kept.ClassContainers;
+import io.embeddedcluster.internal.explore.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -13,7 +16,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
  * Brings the tests to the switch whose clusters come from a builder or from a container, and executes their runs. JUnit loads this class as a service
- * for each test. Without the switch and outside of a run, it does nothing.
+ * for each test. Without the switch and outside of a run, it only reports the world that a failed test has made.
  */
 public final class UndeclaredClusters extends FailureReports
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -47,6 +50,7 @@ public final class UndeclaredClusters extends FailureReports
         RunData.saveNewStores();
         watchSetUp(context);
         EndedTest.noteBegin(context);
+        JoinedWorld.forgetLastOfUser();
     }
 
     /** With {@code Lifecycle.PER_CLASS}, the application starts before {@link #beforeAll}. */
@@ -97,6 +101,7 @@ public final class UndeclaredClusters extends FailureReports
     /** An application closes much faster while its servers still run. */
     @Override
     public void afterAll(ExtensionContext context) {
+        KeptContext.started().ifPresent(kept -> ClassContainers.keep(context, kept));
         ExploreSwitch.existing(context).ifPresent(explorations -> explorations.closeApplicationsAfter(context));
     }
 }

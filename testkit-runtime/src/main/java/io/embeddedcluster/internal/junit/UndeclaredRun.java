@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.explore.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -87,20 +88,21 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     }
 
     /**
-     * Executes a run, with all the setup of its class.
+     * Executes a run, with all the setup of its class. The runs of a {@link KeptContext} share their clusters.
      *
      * @param used by the ordinary test; empty in a worker
      */
     static <T> T execute(Mode mode, List<Member> used, long seed, Supplier<T> execution) {
-        if (mode == Mode.IGNORED) {
+        if (mode == Mode.IGNORED || KeptContext.started().isPresent()) {
             return execution.get();
         }
-        try (UndeclaredRun run = new UndeclaredRun(mode, seed)) {
+        UndeclaredRun run = new UndeclaredRun(mode, seed);
+        try {
             current = run;
             run.begin(used);
             return execution.get();
         } finally {
-            current = null;
+            KeptContext.started().ifPresentOrElse(kept -> kept.closeLater(run::close), run::close);
         }
     }
 
@@ -247,6 +249,6 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
 
     @Override
     public void close() {
-        Closings.runAll(List.of(this::endTest, () -> Closings.runAll(afterRun)));
+        Closings.runAll(List.of(this::endTest, () -> Closings.runAll(afterRun), () -> current = null));
     }
 }

@@ -2,8 +2,12 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.explore.kept.KeptContext;
+import io.embeddedcluster.internal.explore.kept.KeptRuns;
+import io.embeddedcluster.internal.explore.run.FaultRun;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.explore.trial.Causes;
@@ -25,6 +29,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +56,7 @@ final class WorkerMain {
     private final ScheduledThreadPoolExecutor alarms =
             new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "embedded-cluster-alarm"));
     private Optional<WorkerOrders.ExploredTest> test = Optional.empty();
+    private KeptRuns kept = new KeptRuns();
     private Optional<ScheduledFuture<?>> alarm = Optional.empty();
     private Supplier<SeenStores> storesOfRun = StoreWatch.NONE.begin();
 
@@ -86,20 +92,10 @@ final class WorkerMain {
                 Optional<Throwable> failure =
                         SecondJunit.execute(execute.test().id(), Map.of(KEY, ""), this::parameter);
                 if (order instanceof Execute unexecuted) {
-                    answer(unexecuted, Optional.empty(), failure);
+                    answerRun(outcomeOf(unexecuted.run(), Optional.empty(), failure));
                 }
             } else {
-                NestedRun nested = SetUp.watch(
-                        execute.run(),
-                        execute.test().id(),
-                        () -> RunData.undoAfter(() -> NestedRun.execute(
-                                execute.run(),
-                                execute.test(),
-                                List.of(),
-                                execute.seed(),
-                                this::parameter,
-                                () -> meet(execute))));
-                answer(execute, nested.find().map(Throwable.class::cast), nested.otherFailure());
+                serveRuns(execute, run -> executeNested(execute, run));
             }
         }
     }
@@ -107,19 +103,55 @@ final class WorkerMain {
     /** Gives JUnit one invocation for each order, until the exploration ends. */
     void invoke(FreshRuns runs, Consumer<TestTemplateInvocationContext> junit) {
         while (order instanceof Execute execute) {
-            runs.beginRun(execute.seed());
-            RunInvocation invocation = new RunInvocation(execute.run(), () -> meet(execute));
-            Optional<Throwable> find = RunData.undoAfter(() -> {
-                Optional<Throwable> ofRun =
-                        SetUp.watch(execute.run(), execute.test().id(), () -> {
-                            junit.accept(invocation);
-                            return invocation.find();
-                        });
+            serveRuns(execute, run -> {
+                runs.beginRun(execute.seed());
+                RunInvocation invocation = new RunInvocation(run, () -> meet(execute));
+                Optional<Throwable> find = SetUp.watch(run, execute.test().id(), () -> {
+                    junit.accept(invocation);
+                    return invocation.find();
+                });
                 runs.replaceClustersOfOwner(0);
-                return ofRun;
+                return outcomeOf(run, find, invocation.otherFailure());
             });
-            answer(execute, find, invocation.otherFailure());
         }
+    }
+
+    private Outcome executeNested(Execute execute, Run run) {
+        NestedRun nested = SetUp.watch(
+                run,
+                execute.test().id(),
+                () -> NestedRun.execute(
+                        run, execute.test(), List.of(), execute.seed(), this::parameter, () -> meet(execute)));
+        return outcomeOf(run, nested.find().map(Throwable.class::cast), nested.otherFailure());
+    }
+
+    /** Serves the present order, and all further orders that can share its application context. */
+    private void serveRuns(Execute first, Function<Run, Outcome> execution) {
+        KeptRuns.Orders orders = new KeptRuns.Orders() {
+            @Override
+            public Optional<FaultRun> next() {
+                return order instanceof Execute next
+                                && next.keepsContext()
+                                && next.run() instanceof FaultRun run
+                                && run.mayShareContext()
+                        ? Optional.of(run)
+                        : Optional.empty();
+            }
+
+            @Override
+            public Outcome execute(Run run) {
+                return execution.apply(run);
+            }
+
+            @Override
+            public void answer(Outcome outcome) {
+                answerRun(outcome);
+            }
+        };
+        RunData.undoAfter(() -> orders.next().isPresent() && kept.obstacle().isEmpty()
+                        ? kept.serve(orders)
+                        : Optional.of(execution.apply(first.run())))
+                .ifPresent(this::answerRun);
     }
 
     private void takeOrder() {
@@ -145,6 +177,7 @@ final class WorkerMain {
     private void begin(WorkerOrders.ExploredTest next) {
         test = Optional.of(next);
         parameters.clear();
+        kept = new KeptRuns();
         Map<Object, Object> properties = new HashMap<>(ownProperties);
         properties.putAll(next.properties());
         System.getProperties().putAll(properties);
@@ -164,8 +197,8 @@ final class WorkerMain {
         }
     }
 
-    private void answer(Execute execute, Optional<Throwable> find, Optional<Throwable> otherFailure) {
-        Outcome outcome = execute.run().outcome();
+    private static Outcome outcomeOf(Run run, Optional<Throwable> find, Optional<Throwable> otherFailure) {
+        Outcome outcome = run.outcome();
         Optional<Throwable> defect = otherFailure.flatMap(WorkerMain::defectIn);
         if (find.isPresent()) {
             outcome = outcome.withReport(portable(find.get()));
@@ -179,10 +212,15 @@ final class WorkerMain {
                 outcome = outcome.withReport(portable(defect.get()));
             }
         }
+        return outcome;
+    }
+
+    private void answerRun(Outcome outcome) {
         answer(new WorkerOrders.Executed(
                 outcome.with(storesOfRun.get()),
                 SkippedTime.takeObstacle(),
-                leftovers.spoilWorker(),
+                kept.obstacle().orElse(""),
+                KeptContext.current().isEmpty() && leftovers.spoilWorker(),
                 RunData.takeUnrestored(),
                 folders.endRun()));
     }

@@ -26,8 +26,10 @@ final class WorkerOrders {
      * The order to execute a run. The worker answers with {@link Executed}.
      *
      * @param meetsOthers whether the worker asks {@link Ready} before the test method begins
+     * @param keepsContext whether the settings and the stores of the test let runs share an application context
      */
-    record Execute(ExploredTest test, Run run, long seed, boolean meetsOthers) implements Serializable {}
+    record Execute(ExploredTest test, Run run, long seed, boolean meetsOthers, boolean keepsContext)
+            implements Serializable {}
 
     /** The order to end the class of the explored test. The worker answers with the same message. */
     record EndTest() implements Serializable {}
@@ -36,11 +38,17 @@ final class WorkerOrders {
      * The end of a run.
      *
      * @param obstacle what has kept the clock from jumping; can be empty
+     * @param againstKeeping why each run needs a new application context; can be empty
      * @param isSpoiled whether the worker must not execute another run
      * @param unrestored what the run has changed in databases for good
      */
     record Executed(
-            Outcome outcome, String obstacle, boolean isSpoiled, List<String> unrestored, boolean hasTemporaryFiles)
+            Outcome outcome,
+            String obstacle,
+            String againstKeeping,
+            boolean isSpoiled,
+            List<String> unrestored,
+            boolean hasTemporaryFiles)
             implements Serializable {}
 
     /** The answer of a worker whose run has not ended in skipped time either. */

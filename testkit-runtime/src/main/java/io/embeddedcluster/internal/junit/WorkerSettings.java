@@ -8,10 +8,11 @@ import java.util.function.Function;
  *
  * @param count empty if the testkit chooses
  */
-record WorkerSettings(Optional<Integer> count, boolean skipsTime) {
+record WorkerSettings(Optional<Integer> count, boolean skipsTime, boolean keepsContext) {
 
     static final String WORKERS = "embeddedcluster.explore.workers";
     static final String TIME = "embeddedcluster.explore.time";
+    static final String CONTEXT = "embeddedcluster.explore.context";
 
     private static final int MOST_WORKERS = 64;
 
@@ -22,7 +23,12 @@ record WorkerSettings(Optional<Integer> count, boolean skipsTime) {
         if (!time.orElse("real").matches("skipped|real")) {
             throw new IllegalArgumentException("time: " + time.orElseThrow() + " (expected: skipped or real)");
         }
-        WorkerSettings chosen = new WorkerSettings(count, !time.equals(Optional.of("real")));
+        Optional<String> context = settings.apply(CONTEXT);
+        if (!context.orElse("fresh").equals("fresh")) {
+            throw new IllegalArgumentException(
+                    "context: " + context.orElseThrow() + " (expected: fresh, or no such setting)");
+        }
+        WorkerSettings chosen = new WorkerSettings(count, !time.equals(Optional.of("real")), context.isEmpty());
         if (time.isPresent() && chosen.skipsTime() && !chosen.hasWorkers()) {
             throw new IllegalArgumentException(
                     "time: skipped with 0 workers (expected: real, because only a worker skips time)");

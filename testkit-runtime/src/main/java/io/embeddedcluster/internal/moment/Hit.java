@@ -9,18 +9,26 @@ import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.Instance;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * The occurrence at which a fault has come.
  *
  * @param story what has happened, in one sentence
+ * @param line a sentence with the line of the application; only a worker knows it
  * @param micros the time on the clock of the world
  * @param nanos the time as {@link System#nanoTime} has it
  * @param isOfTheTest whether the fault loses a write that the test method itself has made
  */
 public record Hit(
-        FaultType faultType, Occurrence occurrence, String story, long micros, long nanos, boolean isOfTheTest) {
+        FaultType faultType,
+        Occurrence occurrence,
+        String story,
+        Optional<String> line,
+        long micros,
+        long nanos,
+        boolean isOfTheTest) {
 
     static Hit now(FaultType faultType, Occurrence occurrence, int call, Moments moments, TestStack test) {
         String side = faultType.side() == FaultType.Side.BEFORE ? "just before " : "just after ";
@@ -36,6 +44,7 @@ public record Hit(
                 faultType,
                 occurrence,
                 story,
+                moments.callers().lineOf(occurrence.request()),
                 moments.members().get(0).engine().journal().nowMicros(),
                 System.nanoTime(),
                 faultType.traits().contains(FaultType.Trait.LOSES_SILENTLY)
@@ -78,7 +87,8 @@ public record Hit(
         return faultType.name().equals(LateRequest.NAME);
     }
 
-    boolean strikesApplication() {
+    /** {@return whether the fault kills, pauses or starts the application} */
+    public boolean strikesApplication() {
         return !Collections.disjoint(
                 faultType.traits(), Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT));
     }

@@ -67,6 +67,10 @@ public final class RequestCallers {
         return watch.map(CallWatch::code);
     }
 
+    Optional<String> lineOf(EdgeRequest request) {
+        return watch.flatMap(known -> known.lineOf(request));
+    }
+
     void watch(ClusterParts member) {
         watch.ifPresent(known -> known.add(member.adapter().clientCalls()));
         synchronized (this) {

@@ -48,8 +48,6 @@ record ClosingLines(List<Summary> summaries) {
     }
 
     private long count(Predicate<Result> isCounted) {
-        return summaries.stream()
-                .mapToLong(summary -> OverviewMarkup.count(summary, isCounted))
-                .sum();
+        return summaries.stream().mapToLong(summary -> summary.count(isCounted)).sum();
     }
 }

@@ -39,7 +39,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     String html() {
         List<Summary> all = overview.summaries().stream()
-                .sorted(Comparator.comparing((Summary summary) -> count(summary, Result::isFind) == 0)
+                .sorted(Comparator.comparing((Summary summary) -> summary.count(Result::isFind) == 0)
                         .thenComparing(summary -> !summary.obstacle().isEmpty())
                         .thenComparing(OverviewMarkup::name))
                 .toList();
@@ -112,15 +112,15 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                 "td",
                 Stream.of(
                         test + gaps,
-                        count(summary, Result::isFind) == 0 ? result : "<b class=\"toned BROKEN\">" + result + "</b>",
-                        count(summary, Result::isJudged) + " of "
+                        summary.count(Result::isFind) == 0 ? result : "<b class=\"toned BROKEN\">" + result + "</b>",
+                        summary.count(Result::isJudged) + " of "
                                 + summary.rows().size(),
                         coverage(summary, ArmedFault.Aim::moment),
                         coverage(summary, ArmedFault.Aim::fault),
-                        count(summary, each -> each.category() == Category.PASSED),
-                        count(summary, each -> each.isJudged() && each.category() != Category.PASSED),
-                        count(summary, each -> each.category() == Category.UNKNOWN),
-                        count(summary, each -> each.category() == Category.NOT_TRIED),
+                        summary.count(each -> each.category() == Category.PASSED),
+                        summary.count(each -> each.isJudged() && each.category() != Category.PASSED),
+                        summary.count(each -> each.category() == Category.UNKNOWN),
+                        summary.count(each -> each.category() == Category.NOT_TRIED),
                         summary.time().toSeconds() + " s"));
     }
 
@@ -132,13 +132,6 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                 .distinct()
                 .count();
         return distinctCount.apply(Result::isJudged) + " of " + distinctCount.apply(any -> true);
-    }
-
-    static long count(Summary summary, Predicate<Result> isCounted) {
-        return summary.rows().stream()
-                .map(Summary.Row::result)
-                .filter(isCounted)
-                .count();
     }
 
     /** {@return the name of a test without its package} */

@@ -24,23 +24,27 @@ public record Picture(String packed) implements Serializable {
 
     /** {@return the picture of a run without faults} */
     public static Picture withoutFaults(String test, Timeline timeline) {
-        return orNone(new RunReader(timeline, Depth.COMPARED), test + ", without faults", "");
+        return orNone(new RunReader(timeline, Depth.COMPARED), test + ", without faults", "", 0);
     }
 
     /**
      * Returns the picture of a run of an exploration, with the operations around its fault.
      *
      * @param failure empty if the test has not failed
+     * @param beginMicros when the run began, if earlier runs have used its clusters; otherwise 0
      */
-    public static Picture ofCase(String name, Timeline timeline, String failure) {
+    public static Picture ofCase(String name, Timeline timeline, String failure, long beginMicros) {
         return orNone(
-                new RunReader(timeline, failure.isEmpty() ? Depth.PASSED_CASE : Depth.FAILED_CASE), name, failure);
+                new RunReader(timeline, failure.isEmpty() ? Depth.PASSED_CASE : Depth.FAILED_CASE),
+                name,
+                failure,
+                beginMicros);
     }
 
     /** A missing picture must not change the result of a case. The page says that it lacks the run. */
-    private static Picture orNone(RunReader reader, String title, String failure) {
+    private static Picture orNone(RunReader reader, String title, String failure, long beginMicros) {
         try {
-            return new Picture(pack(reader.read(title, failure, 0)));
+            return new Picture(pack(reader.read(title, failure, beginMicros)));
         } catch (RuntimeException | OutOfMemoryError unreadable) {
             return NONE;
         }

@@ -85,13 +85,11 @@ public final class CallNotes {
 
     /** {@return the caller of a request; empty if no note fits} Ask once for each request. A batch with a call of the test is the test's. */
     public synchronized Optional<Caller> take(EdgeRequest request) {
-        Set<String> names = new HashSet<>(List.of(request.api(), request.clientId()));
-        request.subjects().forEach(subject -> names.add(subject.name()));
+        Set<String> names = namesOf(request);
         List<Set<String>> fitting =
                 byNames.keySet().stream().filter(names::containsAll).toList();
         int mostNames = fitting.stream().mapToInt(Set::size).max().orElse(0);
-        Optional<Caller> ofSocket = Optional.ofNullable(
-                        byPort.get(request.peer().substring(request.peer().lastIndexOf(':') + 1)))
+        Optional<Caller> ofSocket = Optional.ofNullable(byPort.get(portOf(request)))
                 .filter(any -> !request.api().equals(EdgeRequest.MESSAGE));
         // The name of the request alone says less than the socket.
         return mostNames <= 1 && ofSocket.isPresent()
@@ -108,5 +106,15 @@ public final class CallNotes {
         return byNames.entrySet().stream()
                 .anyMatch(note -> note.getValue().ofTestCount > 0
                         && note.getKey().stream().anyMatch(isName));
+    }
+
+    static Set<String> namesOf(EdgeRequest request) {
+        Set<String> names = new HashSet<>(List.of(request.api(), request.clientId()));
+        request.subjects().forEach(subject -> names.add(subject.name()));
+        return names;
+    }
+
+    static String portOf(EdgeRequest request) {
+        return request.peer().substring(request.peer().lastIndexOf(':') + 1);
     }
 }

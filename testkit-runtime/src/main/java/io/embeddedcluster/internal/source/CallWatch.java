@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.source;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.worker.SkippedTime;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -36,6 +38,7 @@ public final class CallWatch implements AutoCloseable {
     };
 
     private final CallNotes notes = new CallNotes();
+    private final CallLines lines = new CallLines();
     private final Set<Thread> receivers = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final Map<ClientCalls, Runnable> removals = new ConcurrentHashMap<>();
     private final Runnable removalOfSockets;
@@ -49,7 +52,20 @@ public final class CallWatch implements AutoCloseable {
                 (method, objects) -> LOCAL_PORT
                         .matcher(objects.get(0).toString())
                         .results()
-                        .forEach(port -> notes.write(port.group(1), callerOf(stack()))));
+                        .forEach(port -> noteWrite(port.group(1), stack())));
+    }
+
+    private void noteWrite(String port, List<StackTraceElement> stack) {
+        notes.write(port, callerOf(stack));
+        lines.write(port, code.lineOfApplication(stack));
+    }
+
+    /** {@return as {@link CallLines#sentence}} The application reports an effect on its own thread. */
+    public Optional<String> lineOf(EdgeRequest request) {
+        return code.lineOfApplication(stack())
+                .filter(any -> request.api().equals(FaultType.EFFECT))
+                .map(CallLines::hasMade)
+                .or(() -> lines.sentence(request));
     }
 
     /** {@return the notes so far} */
@@ -119,6 +135,7 @@ public final class CallWatch implements AutoCloseable {
                         .count()
                 == 1) {
             notes.open(names, call.kind(), isPoll ? code.callerOf(stack, false) : callerOf(stack));
+            lines.open(names, code.lineOfApplication(stack));
         }
     }
 

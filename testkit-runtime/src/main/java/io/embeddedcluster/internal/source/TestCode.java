@@ -116,6 +116,17 @@ public final class TestCode {
         return hasReceived && !isTestClass ? Caller.APPLICATION : Caller.UNKNOWN;
     }
 
+    /** {@return the innermost line of the project, as in {@code Shipping.ship(Shipping.java:18)}; empty for a call of the test} */
+    Optional<String> lineOfApplication(List<StackTraceElement> stack) {
+        return stack.stream()
+                .filter(frame -> originOf(frame.getClassName()) != Origin.LIBRARY)
+                .findFirst()
+                .filter(frame -> frame.getLineNumber() > 0 && callerOf(stack, false) != Caller.TEST)
+                .map(frame -> frame.getClassName()
+                                .substring(frame.getClassName().lastIndexOf('.') + 1) + "." + frame.getMethodName()
+                        + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")");
+    }
+
     /** {@return whether the test itself calls a library with a frame of this kind} */
     public boolean isOwnCall(List<StackTraceElement> stack, Predicate<StackTraceElement> isCalled) {
         return callsLibrary(stack, isCalled) && callerOf(stack, false) == Caller.TEST;

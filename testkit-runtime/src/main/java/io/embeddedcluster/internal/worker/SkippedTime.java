@@ -1,20 +1,27 @@
 package io.embeddedcluster.internal.worker;
 
+import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The agent of this JVM. Its classes are on the boot class path of a worker. Without an agent, these methods do nothing. Threading: any thread. */
 public final class SkippedTime {
 
     private static final Optional<Class<?>> AGENT = agent();
+    private static final Map<String, Method> METHODS = AGENT.stream()
+            .flatMap(agent -> Stream.of(agent.getDeclaredMethods()))
+            .collect(Collectors.toMap(Method::getName, method -> method));
     private static final boolean OWNS_CLOCK =
             callAgent("ownsClock").map(Boolean.class::cast).orElse(false);
     private static final LongSupplier REAL_CLOCK =
@@ -173,11 +180,7 @@ public final class SkippedTime {
     private static Optional<Object> callAgent(String name, Object... arguments) {
         return AGENT.map(agent -> {
             try {
-                return Stream.of(agent.getMethods())
-                        .filter(method -> method.getName().equals(name))
-                        .findFirst()
-                        .orElseThrow()
-                        .invoke(null, arguments);
+                return Objects.requireNonNull(METHODS.get(name)).invoke(null, arguments);
             } catch (ReflectiveOperationException e) {
                 throw new LinkageError("the agent has failed in " + name, e);
             }

@@ -33,6 +33,7 @@ import io.embeddedcluster.world.WorldFaults;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,6 +59,8 @@ import org.jspecify.annotations.Nullable;
 public final class JoinedWorld implements World {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
+
+    private static final ThreadLocal<WeakReference<JoinedWorld>> LAST_OF_USER = new ThreadLocal<>();
 
     private final List<ClusterParts> clusters;
     private final List<RunningCluster> outerLinks;
@@ -101,7 +104,23 @@ public final class JoinedWorld implements World {
     public static JoinedWorld ofUser(List<? extends RunningCluster> clusters) {
         JoinedWorld world = new JoinedWorld(clusters, List.of());
         world.isOfUser = true;
+        LAST_OF_USER.set(new WeakReference<>(world));
         return world;
+    }
+
+    /** {@return the last such world of this thread, if it and all its members are still open} */
+    public static Optional<JoinedWorld> lastOfUser() {
+        return Optional.ofNullable(LAST_OF_USER.get()).map(WeakReference::get).filter(JoinedWorld::isWhole);
+    }
+
+    /** A new test begins on this thread. */
+    public static void forgetLastOfUser() {
+        LAST_OF_USER.remove();
+    }
+
+    private synchronized boolean isWhole() {
+        return !isClosed
+                && members().stream().noneMatch(member -> member.engine().isClosed());
     }
 
     /** Adds a member that this world does not own, unless the world has it already, or has a node with one of its names. */

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AgendaTest {
@@ -31,7 +32,8 @@ class AgendaTest {
 
     private static Optional<RunReport> run(String note, LaterMoments.SecondFault... seconds) {
         return Optional.of(new RunReport(
-                RunRecord.passed(RunRecord.Faults.WERE_UNDONE, List.of()),
+                RunRecord.passed(RunRecord.Faults.WERE_UNDONE, false, List.of()),
+                "",
                 "",
                 List.of(note),
                 Duration.ZERO,
@@ -73,6 +75,17 @@ class AgendaTest {
         }
 
         assertThat(taken).contains(eleventh);
+    }
+
+    @Test
+    void eachMomentMeetsEachFaultBeforeAFurtherCall() {
+        List<Case> plan = IntStream.range(0, 60)
+                .mapToObj(index -> new Case(
+                        Case.OTHER, List.of(new ArmedFault.Aim("SET of key " + index / 3, 1 + index % 3, "nack"))))
+                .toList();
+        Agenda agenda = agenda(plan, List.of());
+
+        assertThat(Stream.generate(agenda::take).limit(20).map(Case::moment)).doesNotHaveDuplicates();
     }
 
     @Test

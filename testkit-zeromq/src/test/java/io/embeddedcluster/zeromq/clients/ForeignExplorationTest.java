@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ForeignExplorationTest {
 
     @ParameterizedTest
-    @CsvSource({"once, 1, Find: the command ended", "again, 0, passed: lose-request"})
+    @CsvSource({"once, 1, Test   the command ended", "again, 0, passed: lose-request"})
     void onlyAClientThatAsksAgainSurvivesALostRequest(String mode, int status, String verdict, @TempDir Path results)
             throws Exception {
         List<String> words = new ArrayList<>(List.of(

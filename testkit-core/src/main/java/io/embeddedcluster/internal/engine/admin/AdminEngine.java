@@ -79,4 +79,9 @@ public abstract class AdminEngine extends LiveEngine implements KafkaEngine {
     public Optional<TrustedFile> trustStore() {
         return Optional.empty();
     }
+
+    @Override
+    public boolean deleteOldMessages() {
+        return false;
+    }
 }

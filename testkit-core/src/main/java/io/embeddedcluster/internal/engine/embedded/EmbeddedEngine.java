@@ -179,6 +179,13 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
+    public boolean deleteOldMessages() {
+        return topics().metadata()
+                .filter(new BrokerLogs(running)::deleteRecords)
+                .isPresent();
+    }
+
+    @Override
     public Optional<Map<String, List<String>>> values() {
         return isClosed() ? Optional.empty() : new EnsembleQuestions(running).values();
     }

@@ -24,6 +24,9 @@ class ExploreDemoTest {
         assertThat(isAsExpected).as("%s", out).isTrue();
         assertThat(out.toString())
                 .contains(
-                        "was never shipped. The test failed ", "shipper-1 was killed.", "Exploration of the shipper: ");
+                        "was never shipped.",
+                        ". The test failed ",
+                        "shipper-1 was killed.",
+                        "Exploration of the shipper: ");
     }
 }

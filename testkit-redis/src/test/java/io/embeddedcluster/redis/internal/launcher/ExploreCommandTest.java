@@ -243,12 +243,12 @@ class ExploreCommandTest {
         assertThat(found.output())
                 .contains(
                         "the count is :2. Found in run 3",
-                        "\nFault: just after INCR of key count (call 1), ",
-                        "\n--fault \"lose-answer at INCR of key count, call 1\"\n")
+                        "\n  Fault  just after INCR of key count (call 1), ",
+                        " --fault \"lose-answer at INCR of key count, call 1\"\n")
                 .contains("  passed: lose-request [1]");
         assertThat(program(List.of("merge", folder.toString()))).satisfies(merged -> {
             assertThat(merged.status()).isOne();
-            assertThat(merged.output()).contains("\nFind: the command ended with status 1");
+            assertThat(merged.output()).containsPattern("\nFind: .*the command ended with status 1");
         });
         assertThat(explore("INCR count", "reports", "--fault", "lose-answer at INCR of key count, call 1")
                         .status())
@@ -322,7 +322,7 @@ class ExploreCommandTest {
         assertThat(result.status()).isOne();
         assertThat(result.output())
                 .contains("0 violations, 0 deadlines, 3 unknown", "Result: no case could be judged.")
-                .doesNotContain("Fault: ");
+                .doesNotContain("  Fault  ");
         assertThat(program(List.of("merge", folder.toString())).status()).isOne();
     }
 

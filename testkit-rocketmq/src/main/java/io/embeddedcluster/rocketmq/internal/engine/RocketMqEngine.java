@@ -249,4 +249,9 @@ public final class RocketMqEngine extends LiveEngine {
             live.close();
         }
     }
+
+    @Override
+    public boolean deleteOldMessages() {
+        return false;
+    }
 }

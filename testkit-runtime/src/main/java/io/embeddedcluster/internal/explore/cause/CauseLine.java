@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the third line of a {@link Find}. A check follows one message, and knows its reason. Without a check, the line lists differences from the runs
+ * Writes the line "Then" of a {@link Find}. A check follows one message, and knows its reason. Without a check, the line lists differences from the runs
  * without faults. The world of the run must still be open.
  */
 final class CauseLine {
@@ -29,6 +29,7 @@ final class CauseLine {
     private static final int MOST_FINDINGS = 2;
 
     private final FailedTest failed;
+    private final Optional<Difference> harm;
     private final Optional<String> reason;
     private final List<String> deaths;
     private final String failure;
@@ -36,13 +37,20 @@ final class CauseLine {
     /** The steps of all clients until the failure, oldest first. */
     private final List<Step> steps;
 
-    /**
+    /* @param harm the difference that the first line of the find has
+     **
      * @param reason what a check says about its message
      * @param deaths one sentence for each dead thread of an instance
      * @param failure the text with which the test has failed
      */
-    CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths, String failure) {
+    CauseLine(
+            FailedTest failed,
+            Optional<Difference> harm,
+            Optional<String> reason,
+            List<String> deaths,
+            String failure) {
         this.failed = failed;
+        this.harm = harm;
         this.reason = reason;
         this.deaths = deaths;
         this.failure = failure;
@@ -74,7 +82,7 @@ final class CauseLine {
             return reason.orElse(
                     failed.times().mayHaveRepeatedWrite()
                             ? "the server has handled the write whose answer was lost, and then a further write of this kind"
-                            : "the testkit has found no difference from the runs without faults, other than the fault");
+                            : "the testkit has found no further difference from the runs without faults");
         }
         return reason.map(known -> known + ". This run also differs").orElse("this run differs")
                 + " from the runs without faults: " + String.join("; ", differences);
@@ -88,6 +96,7 @@ final class CauseLine {
                                 reason.isEmpty(),
                                 failed.differences().stream()
                                         .limit(MOST_FINDINGS)
+                                        .filter(each -> !harm.equals(Optional.of(each)))
                                         .map(Difference::toString)),
                         deaths.stream().limit(1),
                         only(reason.isEmpty(), findings()),

@@ -1,14 +1,17 @@
 package io.embeddedcluster.internal.explore.cause;
 
 import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.explore.state.Difference;
 import io.embeddedcluster.internal.explore.trial.Causes;
 import io.embeddedcluster.internal.explore.trial.Coverage;
 import io.embeddedcluster.internal.explore.trial.Dismissal;
 import io.embeddedcluster.internal.explore.trial.FailedTest;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.world.ClusterStateException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,17 +19,19 @@ import java.util.stream.Stream;
 
 /**
  * Writes the report of a failure that the judge has confirmed. The world of the run must still be open.
+ * @param line a sentence with the line of the application; can be empty
  *
  * @param deaths of the threads of instances
  * @param code that injects the faults in a plain test
  * @param wasHeld whether the testkit has held the test
  */
-public record Find(FailedTest failed, List<String> deaths, String code, boolean wasHeld) {
+public record Find(FailedTest failed, FindKind kind, String line, List<String> deaths, String code, boolean wasHeld) {
 
     private static final int MOST_CHARS = 300;
+    private static final String TEST = "  Test   ";
 
     /**
-     * Returns the failure of the test: the consequence, the fault and the cause in three lines, and code that repeats it.
+     * Returns the failure of the test: the harm in one line, and one labelled line for each further fact.
      *
      * @param when the run that has raised the suspicion, and the time until the confirmation
      */
@@ -38,15 +43,45 @@ public record Find(FailedTest failed, List<String> deaths, String code, boolean 
                 ? "The test failed " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
                         + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
                 : "";
+        Optional<Difference> harm = failed.differences().stream()
+                .filter(each -> told.reason().isEmpty() && each.harm().name().equals(kind.name()))
+                .findFirst();
         CauseLine cause = new CauseLine(
-                failed, told.reason(), deaths.stream().map(Find::firstSentence).toList(), words(failed.exception()));
-        String lines = told.consequence() + ". " + times + "Found in " + when + place() + ".\nFault: "
-                + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".\nCause: "
-                + cause.text() + ".";
+                failed,
+                harm,
+                told.reason(),
+                deaths.stream().map(Find::firstSentence).toList(),
+                words(failed.exception()));
+        String ofTest = failed.exception() instanceof CheckFailedError || kind == FindKind.CRASHED
+                ? told.consequence()
+                : ToldFailure.withoutReason(consequence(failed.exception())).consequence();
+        List<String> facts = new ArrayList<>();
+        facts.add(kind + "  " + harm.map(Difference::words).orElse(told.consequence()) + ".");
+        facts.add("  Fault  " + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".");
+        if (!line.isEmpty()) {
+            facts.add("  Line   " + line + ".");
+        }
+        facts.add("  Then   " + cause.text() + ".");
+        facts.add(TEST + place() + ofTest + ". " + times + "Found in " + when + ".");
+        Cure.of(kind, failed).ifPresent(cure -> facts.add("  Cure   " + cure));
         AssertionError report = new AssertionError(
-                failed.times().log().withClientNames(lines) + "\n\n" + repetition(), failed.exception());
+                failed.times().log().withClientNames(String.join("\n", facts))
+                        + "\n  Again  " + repetition().strip().replaceAll("\n+", "\n         ")
+                        + failed.trial()
+                                .page()
+                                .map(page -> "\n  Page   " + page)
+                                .orElse("") + "\n",
+                failed.exception());
         report.setStackTrace(failed.exception().getStackTrace());
         return report;
+    }
+
+    /** {@return the harm and the failure of a report} */
+    public static String inOneLine(String report) {
+        return Stream.concat(
+                        report.lines().limit(1),
+                        report.lines().filter(each -> each.startsWith(TEST)).map(each -> each.substring(TEST.length())))
+                .collect(Collectors.joining(" | "));
     }
 
     private String repetition() {
@@ -63,7 +98,7 @@ public record Find(FailedTest failed, List<String> deaths, String code, boolean 
                 .flatMap(cause -> Stream.of(cause.getStackTrace()))
                 .filter(frame -> failed.trial().isClassOfTest(frame.getClassName()))
                 .findFirst()
-                .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + " ")
                 .orElse("");
     }
 

@@ -53,8 +53,8 @@ public record RunRecord(
     }
 
     /** {@return the record of a run whose test and checks have passed} */
-    public static RunRecord passed(Faults faults, List<Difference> differences) {
-        return new RunRecord(faults, Ending.PASSED, "", false, false, false, List.of(), differences);
+    public static RunRecord passed(Faults faults, boolean hasWorkLeft, List<Difference> differences) {
+        return new RunRecord(faults, Ending.PASSED, "", false, false, hasWorkLeft, List.of(), differences);
     }
 
     /** {@return whether the test and the checks have passed} */

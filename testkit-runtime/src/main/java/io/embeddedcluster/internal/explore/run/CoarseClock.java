@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.worker.SkippedTime;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -20,15 +21,30 @@ final class CoarseClock implements AutoCloseable {
 
     private static final Duration LEAST_JUMP_AT_REST = Duration.ofMillis(100);
 
+    /** The usual clients connect again within this rest. */
+    private static final Duration SHORT_REST = Duration.ofSeconds(1);
+
     /**
      * The agent asks before each jump, so the suppliers must not wait or throw.
      *
      * @param restTime the part of the idle time that follows the end of all faults
      */
     CoarseClock(Supplier<Duration> idleTime, Supplier<Duration> restTime) {
-        SkippedTime.jumpAtLeast(() -> idleTime.get().compareTo(LONG_IDLE) <= 0
+        this(() -> idleTime.get().compareTo(LONG_IDLE) <= 0
                 ? 0
                 : (restTime.get().compareTo(LONG_REST) > 0 ? LEAST_JUMP_AT_REST : LEAST_JUMP).toNanos());
+    }
+
+    private CoarseClock(LongSupplier leastNanos) {
+        SkippedTime.jumpAtLeast(leastNanos);
+    }
+
+    /** {@return the clock of the first run of a case, which makes the longest jumps early} Finer runs confirm its failure. */
+    static CoarseClock ofSearch(Supplier<Duration> idleTime, Supplier<Duration> restTime) {
+        return new CoarseClock(() ->
+                idleTime.get().compareTo(restTime.get().compareTo(SHORT_REST) > 0 ? SHORT_REST : LONG_IDLE) > 0
+                        ? LEAST_JUMP_AT_REST.toNanos()
+                        : 0);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.explore.cause.Find;
 import io.embeddedcluster.internal.explore.judge.Confirmation;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.judge.RunRecord.Ending;
@@ -65,6 +66,8 @@ public final class FaultRun extends Run {
     private final @Nullable Confirmation earlier;
     private final @Nullable Showing showing;
     private boolean picturesPass;
+    private boolean isFirst;
+    private boolean isInKeptContext;
     private transient @Nullable Early early;
 
     /** The faults of a case that begins before the test method. */
@@ -91,7 +94,30 @@ public final class FaultRun extends Run {
     public static FaultRun first(Case planned, Baselines baselines, boolean picturesPass) {
         FaultRun run = new FaultRun(planned, "", baselines, null, null);
         run.picturesPass = picturesPass;
+        run.isFirst = true;
         return run;
+    }
+
+    /** {@return whether this run may use a kept context, and leave its context to the next run} */
+    public boolean mayShareContext() {
+        return isFirst && !planned.isInSetUp();
+    }
+
+    /** {@return the same run for a kept context} Its ids differ from the ids of a new context, so it has its own baselines. */
+    public FaultRun inKeptContext(Baselines kept) {
+        FaultRun run = first(planned, kept, picturesPass);
+        run.isInKeptContext = true;
+        return run;
+    }
+
+    /** {@return the faults} */
+    public Case planned() {
+        return planned;
+    }
+
+    /** {@return the runs without faults} */
+    public Baselines baselines() {
+        return baselines;
     }
 
     /** {@return a run with which the judge compares another case} */
@@ -112,11 +138,6 @@ public final class FaultRun extends Run {
     @Override
     public boolean hasFaults() {
         return true;
-    }
-
-    @Override
-    public boolean showsFind() {
-        return showing != null && showing.failsTest();
     }
 
     @Override
@@ -196,12 +217,14 @@ public final class FaultRun extends Run {
         private final TestWaits waits;
         private final LaterMoments later;
         private final List<InstanceFailure> deaths = new ArrayList<>();
+        private final long beginMicros;
         private boolean hasRested;
         private Duration time = Duration.ZERO;
 
         WithFaults(Trial trial) {
             this.trial = trial;
             world = trial.world();
+            beginMicros = isInKeptContext ? world.timeline().nowMicros() : 0;
             world.members().forEach(member -> member.active().unfired().silence());
             log = StepLog.begin(world.moments());
             progress = Progress.begin(world.moments(), baselines::isProgress);
@@ -211,7 +234,9 @@ public final class FaultRun extends Run {
             faults = early == null ? armed.stream().map(ArmedFault::arm).toList() : early.faults();
             rest = new Rest(world.moments(), armed, progress);
             // No find may depend on late timers.
-            clock = new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO, rest::quiet);
+            clock = isFirst
+                    ? CoarseClock.ofSearch(this::idleTimeAfterFaults, rest::quiet)
+                    : new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO, rest::quiet);
 
             if (rest.faultCount() > 0) {
                 rest.await(Rest.usual(world.moments()));
@@ -295,14 +320,15 @@ public final class FaultRun extends Run {
                 if (thrown.isPresent()) {
                     throw fail(thrown.get());
                 }
-                end(Outcome.withFaults(report(RunRecord.passed(faultsAtEnd(), differences()), ""), ""));
+                end(Outcome.withFaults(
+                        report(RunRecord.passed(faultsAtEnd(), !missingWork().isEmpty(), differences()), ""), ""));
             } finally {
                 armed.forEach(fault -> fault.keepEffects(false));
                 if ((earlier == null || showing != null)
                         && (picturesPass || !outcome().hasPassed())) {
                     end(outcome()
                             .with(Picture.ofCase(
-                                    planned.name(), world.timeline(), outcome().text())));
+                                    planned.name(), world.timeline(), outcome().text(), beginMicros)));
                 }
                 awaitClients();
             }
@@ -413,7 +439,21 @@ public final class FaultRun extends Run {
                             record.differences().stream().map(Difference::toString))
                     .limit(fired().isEmpty() ? 0 : MOST_NOTES)
                     .toList();
-            return new RunReport(record, signature, notes, time, held.longestHold(), secondFaults());
+            return new RunReport(
+                    record,
+                    signature,
+                    hits().stream()
+                            .reduce((one, next) -> next)
+                            .flatMap(Hit::line)
+                            .orElse(""),
+                    notes,
+                    time,
+                    held.longestHold(),
+                    secondFaults());
+        }
+
+        private List<String> missingWork() {
+            return baselines.missingWork(Work.of(world, log));
         }
 
         private List<Difference> differences() {
@@ -450,8 +490,7 @@ public final class FaultRun extends Run {
                     ? held.endBefore(TestThread.lineOf(thrown.exception().getStackTrace())
                             .orElse(Integer.MAX_VALUE))
                     : HeldTest.End.UNHELD;
-            FailedTest failed = new FailedTest(
-                    trial, thrown, lastWait, times, baselines.missingWork(Work.of(world, log)), traces, differences());
+            FailedTest failed = new FailedTest(trial, thrown, lastWait, times, missingWork(), traces, differences());
             // The confirming runs have known the callers better than the JVM of the test does.
             boolean hasHitInput = (showing == null || SkippedTime.seesCalls()) && failed.mayComeFrom(input);
             RunReport runReport = report(failed.record(faultsAtEnd(), hasHitInput, hasWorkedOn), failed.signature());
@@ -463,7 +502,15 @@ public final class FaultRun extends Run {
                     ? trial.repetition(planned.aims(), thrown.isOfFinalCheck())
                     : SetUp.repetition(early.place(), trial, planned.aims(), thrown.isOfFinalCheck());
             AssertionError report = showing.report(
-                    new Find(failed, deadThreads(), code, !held.longestHold().isZero()), time, early != null);
+                    new Find(
+                            failed,
+                            FindKind.of(runReport.record()),
+                            runReport.line().isEmpty() ? showing.line() : runReport.line(),
+                            deadThreads(),
+                            code,
+                            !held.longestHold().isZero()),
+                    time,
+                    early != null);
             end(Outcome.withFaults(runReport, String.valueOf(report.getMessage()))
                     .asShown(showing.failsTest()));
             return showing.failsTest() ? report : new Dismissal("the settings make this find a warning: " + text);

@@ -119,11 +119,6 @@ public abstract class Run implements Serializable {
         return StoreWatch.NONE.begin();
     }
 
-    /** {@return whether the run is to show a failure to the user, who then wants to see its output as it comes} */
-    public boolean showsFind() {
-        return false;
-    }
-
     /** {@return the run with which the page of a failure compares this run} */
     public Picture withoutFaults() {
         return Picture.NONE;

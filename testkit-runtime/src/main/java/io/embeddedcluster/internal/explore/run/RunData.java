@@ -26,9 +26,19 @@ public final class RunData {
     public interface Store {
         /** {@return a function that brings the present data back} */
         Runnable save();
+
+        /** As {@link #save}, but the function from {@link #save} stays valid. A store that cannot do so restores nothing. */
+        default Runnable saveAgain() {
+            return () -> {};
+        }
     }
 
     private RunData() {}
+
+    /** {@return the stores that run at present} */
+    public static List<Store> stores() {
+        return List.copyOf(STORES);
+    }
 
     /** {@return a function that removes the store} */
     public static Runnable add(Store store) {

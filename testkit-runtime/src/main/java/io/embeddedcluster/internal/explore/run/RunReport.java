@@ -10,6 +10,7 @@ import java.util.List;
  * The record of a run with faults, and what the search needs beside it.
  *
  * @param signature equal for two failures that show one bug; empty if the test has passed
+ * @param line a sentence with the line of the application at the last fault; can be empty
  * @param notes the dead threads and the differences, each as a part of a sentence
  * @param time of the test on the clock of its JVM, without the time that its waits have not counted, unless the fault is long
  * @param longestHold for which the thread of the test has stood still
@@ -18,6 +19,7 @@ import java.util.List;
 public record RunReport(
         RunRecord record,
         String signature,
+        String line,
         List<String> notes,
         Duration time,
         Duration longestHold,

@@ -12,6 +12,7 @@ import java.time.Duration;
  * A find that the judge has confirmed, and that one more run is to report.
  *
  * @param when the run that has raised the suspicion, and the real time until the confirmation
+ * @param line as in {@link RunReport}
  * @param hint how the user accepts the find
  * @param failsTest false if the settings make the find a warning
  * @param isTooLong whether a worker reports the find, because its run needs too much real time
@@ -21,6 +22,7 @@ public record Showing(
         Result result,
         Confirmation confirmation,
         String when,
+        String line,
         String hint,
         boolean failsTest,
         boolean isTooLong,

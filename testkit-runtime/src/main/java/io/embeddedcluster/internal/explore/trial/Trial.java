@@ -52,6 +52,11 @@ public interface Trial {
         return false;
     }
 
+    /** {@return the address that the page of this run gets if the run fails} */
+    default Optional<String> page() {
+        return Optional.empty();
+    }
+
     /** {@return the name of the first anomaly, if a check has failed} */
     static Optional<String> anomalyOf(Throwable failure) {
         return failure instanceof CheckFailedError check

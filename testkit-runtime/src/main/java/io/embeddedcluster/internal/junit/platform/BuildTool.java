@@ -8,6 +8,9 @@ public enum BuildTool {
     MAVEN("org.apache.maven.surefire."),
     GRADLE("org.gradle.");
 
+    private static final boolean IS_SUREFIRE_2 =
+            BuildTool.class.getResource("/org/apache/maven/surefire/providerapi/AbstractProvider.class") != null;
+
     private final String prefix;
 
     BuildTool(String prefix) {
@@ -28,6 +31,6 @@ public enum BuildTool {
 
     /** {@return whether the build passes although the engine of JUnit has failed} observed: Surefire 2.22.2 does so. Surefire 3 has moved this class. */
     public static boolean ignoresFailureOfEngine() {
-        return BuildTool.class.getResource("/org/apache/maven/surefire/providerapi/AbstractProvider.class") != null;
+        return IS_SUREFIRE_2;
     }
 }

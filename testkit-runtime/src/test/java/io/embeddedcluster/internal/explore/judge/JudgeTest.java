@@ -21,7 +21,7 @@ class JudgeTest {
         "STILL_LASTED, CUT_SHORT"
     })
     void caseHasPassedOnlyIfItsFaultsHaveActedToTheirEnd(Faults faults, Result result) {
-        assertThat(Judge.of(RunRecord.passed(faults, List.of()), false)).isEqualTo(result);
+        assertThat(Judge.of(RunRecord.passed(faults, false, List.of()), false)).isEqualTo(result);
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.memory;
 
+import io.embeddedcluster.internal.explore.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import java.io.BufferedInputStream;
@@ -49,6 +50,7 @@ public final class MemoryServer implements AutoCloseable {
         keeper = DriverManager.getConnection(h2Url, user, password);
         listener.bind(address(0));
         inThread(this::accept);
+        KeptContext.current().filter(any -> isNew).ifPresent(kept -> kept.add(() -> SavedRows.save(keeper)));
     }
 
     /** {@return whether a URL names a database of H2 in memory} */

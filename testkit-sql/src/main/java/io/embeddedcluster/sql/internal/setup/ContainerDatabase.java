@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The link in front of the database of one container. Threading: any thread but an event loop. */
-public final class ContainerDatabase implements AutoCloseable {
+public final class ContainerDatabase implements RunData.Store, AutoCloseable {
     private static final Map<String, ContainerDatabase> BY_NAME = new ConcurrentSkipListMap<>();
 
     private final SqlEngine engine;
@@ -39,7 +40,7 @@ public final class ContainerDatabase implements AutoCloseable {
         link = engine.newHandle();
         this.published = published.orElseGet(this::address);
         snapshots = new Snapshots(database.login());
-        removal = RunData.add(this::save);
+        removal = RunData.add(this);
     }
 
     /**
@@ -91,10 +92,20 @@ public final class ContainerDatabase implements AutoCloseable {
         return node().address();
     }
 
+    @Override
+    public Runnable save() {
+        return saveWith(snapshots::save);
+    }
+
+    @Override
+    public Runnable saveAgain() {
+        return saveWith(snapshots::saveAgain);
+    }
+
     /** The connection for {@code Rows} would hinder a copy of the database. It opens again by itself. */
-    private Runnable save() {
+    private Runnable saveWith(Supplier<Runnable> snapshot) {
         engine.reader().close();
-        Runnable restore = database().isFresh() ? snapshots.save() : () -> {};
+        Runnable restore = database().isFresh() ? snapshot.get() : () -> {};
         return () -> {
             if (engine.takeFailover()) {
                 link.faults().outage().close();

@@ -10,13 +10,18 @@ import java.util.stream.Stream;
 /**
  * The content of one PostgreSQL database, for a restore in place. The server writes the rows into files of its own folder. A restore removes the newer
  * objects, and reads the files of the tables that have changed. It cannot bring a dropped or altered object back.
+ * @param key names the files; a later content with the same key replaces them
  *
  * @param removals the statements that would remove the objects
  * @param definitions of all objects, by their names
  * @param scripts for each table, counter and materialized view, the statements that bring its content back. They differ if the content differs
  */
 record PostgresContent(
-        String database, Set<String> removals, Map<String, String> definitions, Map<String, String> scripts) {
+        String database,
+        String key,
+        Set<String> removals,
+        Map<String, String> definitions,
+        Map<String, String> scripts) {
 
     /** Lists for each object the statement that removes it, in a possible order. The objects of users have ids from 16384 on. */
     private static final String REMOVALS = """
@@ -87,11 +92,11 @@ record PostgresContent(
             select set_config('search_path', string_agg(quote_ident(nspname), ',' order by oid), true) from pg_namespace where nspname !~ '^pg_'""";
 
     /** @param database that the content is for; the session can belong to a copy of this database */
-    static PostgresContent save(AdminSession session, String database) throws SQLException {
-        List<List<String>> relations = session.rows(RELATIONS, database);
+    static PostgresContent save(AdminSession session, String database, String key) throws SQLException {
+        List<List<String>> relations = session.rows(RELATIONS, key);
         session.execute(String.join(";", column(relations, 1)));
         return new PostgresContent(
-                database, Set.copyOf(session.list(REMOVALS)), definitions(session), scripts(session, relations));
+                database, key, Set.copyOf(session.list(REMOVALS)), definitions(session), scripts(session, relations));
     }
 
     private static List<String> column(List<List<String>> rows, int index) {
@@ -118,7 +123,7 @@ record PostgresContent(
             }
         }
         List<String> missed = new ArrayList<>(SavedServer.differences(definitions, definitions(session)));
-        List<List<String>> relations = session.rows(RELATIONS, database);
+        List<List<String>> relations = session.rows(RELATIONS, key);
         for (String name : SavedServer.differences(scripts, scripts(session, relations))) {
             if (!scripts.containsKey(name) || !session.attempt(WITH_ALL_SCHEMAS + ";" + scripts.get(name))) {
                 missed.add(name);
@@ -126,7 +131,7 @@ record PostgresContent(
         }
         if (!views(relations).isEmpty()) {
             // A refresh misses the saved content if this content was stale.
-            scripts(session, views(session.rows(RELATIONS, database))).entrySet().stream()
+            scripts(session, views(session.rows(RELATIONS, key))).entrySet().stream()
                     .filter(view -> !view.getValue().equals(scripts.get(view.getKey())))
                     .forEach(view -> missed.add(view.getKey()));
         }

@@ -104,6 +104,15 @@ final class SavedPostgres implements SavedServer {
 
     @Override
     public Restore save() throws SQLException {
+        return saveServer("first ");
+    }
+
+    @Override
+    public Restore saveAgain() throws SQLException {
+        return saveServer("second ");
+    }
+
+    private Restore saveServer(String prefix) throws SQLException {
         AdminSession server = in(HOME);
         Map<String, String> definitions = AdminSession.byName(server.rows(DEFINITIONS));
         List<List<String>> obstacles = server.rows(OBSTACLES);
@@ -113,7 +122,7 @@ final class SavedPostgres implements SavedServer {
         List<String> roles = server.list(ROLES);
         List<Restore> databases = new ArrayList<>();
         for (String name : server.list(DATABASES)) {
-            databases.add(save(name));
+            databases.add(saveDatabase(name, prefix + name));
         }
         return () -> {
             in(HOME).execute(END_TRANSACTIONS);
@@ -151,20 +160,20 @@ final class SavedPostgres implements SavedServer {
         return in(HOME).list(DATABASES).contains(database);
     }
 
-    private Restore save(String name) throws SQLException {
+    private Restore saveDatabase(String name, String key) throws SQLException {
         Optional<String> copy = leaveIfFree(name) ? copies.copy(in(HOME), name) : Optional.empty();
         if (copy.isPresent()) {
-            return () -> restore(name, copy.get());
+            return () -> restore(name, key, copy.get());
         }
-        PostgresContent content = PostgresContent.save(in(name), name);
+        PostgresContent content = PostgresContent.save(in(name), name, key);
         return () -> exists(name) ? content.restore(in(name)) : List.of();
     }
 
-    private List<String> restore(String name, String copy) throws SQLException {
+    private List<String> restore(String name, String key, String copy) throws SQLException {
         if (leaveIfFree(name) && copies.putBack(in(HOME), copy, name)) {
             return List.of();
         }
-        PostgresContent content = PostgresContent.save(in(copy), name);
+        PostgresContent content = PostgresContent.save(in(copy), name, key);
         leave(copy);
         copies.drop(in(HOME), copy);
         return content.restore(in(name));

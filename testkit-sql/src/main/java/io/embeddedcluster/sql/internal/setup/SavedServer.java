@@ -16,6 +16,11 @@ interface SavedServer {
 
     Restore save() throws SQLException;
 
+    /** As {@link io.embeddedcluster.internal.explore.run.RunData.Store#saveAgain}. */
+    default Restore saveAgain() throws SQLException {
+        return List::of;
+    }
+
     void close();
 
     /** {@return the names that only one map has, or that have other values} */

@@ -22,8 +22,17 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
 
     @Override
     public Runnable save() {
+        return snapshot(false);
+    }
+
+    @Override
+    public Runnable saveAgain() {
+        return snapshot(true);
+    }
+
+    private Runnable snapshot(boolean isSecond) {
         try {
-            SavedServer.Restore restore = server.save();
+            SavedServer.Restore restore = isSecond ? server.saveAgain() : server.save();
             return () -> {
                 try {
                     restore.run().forEach(RunData::noteUnrestored);

@@ -1,0 +1,246 @@
+package io.embeddedcluster.dropin;
+
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.embeddedcluster.internal.junit.KeyValues;
+import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.junit5.Topic;
+import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.test.context.EmbeddedKafka;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.jdbc.Sql;
+import org.testcontainers.containers.PostgreSQLContainer;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
+
+/** A worker keeps a Spring context only if this changes no result. */
+@Timeout(600)
+@Tag("comparison")
+@SuppressWarnings("deprecation") // Testcontainers 2 has moved the container.
+class KeptContextTest {
+
+    private static final String ALL_BUT_LOSSES =
+            "close-,late-,outage,restart-,context,then,session,of topic,of group,by client,IDLE,LOGIN";
+    private static final String NEW_CONTEXT = "Each case needs a new application context, because ";
+    private static final Path STARTS = Path.of("target", "context-starts.txt");
+
+    private static String explore(Class<?> testCase, String... more) throws IOException {
+        Files.deleteIfExists(STARTS);
+        Map<String, String> settings = new HashMap<>(KeyValues.parse("settings", more));
+        settings.putAll(Map.of(
+                "embeddedcluster.explore",
+                "true",
+                "embeddedcluster.explore.except",
+                ALL_BUT_LOSSES,
+                "embeddedcluster.explore.seconds",
+                "300",
+                "embeddedcluster.explore.workers",
+                "1",
+                "embeddedcluster.explore.fail",
+                "none",
+                "embeddedcluster.seed",
+                "1"));
+        Build build = Build.of(testCase, settings);
+        assertThat(build.failures).isEmpty();
+        return build.summary();
+    }
+
+    private static String counts(String summary) {
+        return summary.lines().findFirst().orElseThrow().replaceAll(" in \\d+ s", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {InMemoryTestCase.class, ContainerTestCase.class, DeclaredTestCase.class})
+    void oldRowsAndRecordsChangeNoResult(Class<?> testCase) throws IOException {
+        String fresh = explore(testCase, "embeddedcluster.explore.context=fresh");
+        long freshStarts = Files.size(STARTS);
+
+        String kept = explore(testCase);
+
+        assertThat(counts(kept)).isEqualTo(counts(fresh)).contains(" 6 passed");
+        assertThat(kept).doesNotContain(NEW_CONTEXT);
+        assertThat(Files.size(STARTS)).isEqualTo(freshStarts - 5);
+    }
+
+    @Test
+    void wrongServiceIsFoundWithItsLine() throws IOException {
+        assertThat(explore(DoublingTestCase.class))
+                .contains("DOUBLED  table shipments has \"hat\" twice")
+                .containsPattern("  Line   .*Shipper.ship\\(KeptContextTest.java:\\d+\\) made the call")
+                .doesNotContain(NEW_CONTEXT);
+    }
+
+    static Stream<Arguments> statefulTests() {
+        return Stream.of(
+                Arguments.of(SeenIdsTestCase.class, "the field Shipper.seen can carry state"),
+                Arguments.of(BreakerTestCase.class, "the field Shipper.failureCount can carry state"),
+                Arguments.of(
+                        CacheTestCase.class, "the application does less work in a used context (SELECT from shipments"),
+                Arguments.of(DirtyTestCase.class, "the test closes its context"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("statefulTests")
+    void stateOfABeanCostsTheContext(Class<?> testCase, String reason) throws IOException {
+        assertThat(explore(testCase)).contains(NEW_CONTEXT + reason, " 0 violations, 0 deadlines, 0 unknown");
+    }
+
+    @EnableAutoConfiguration
+    static class Shipper {
+        final Set<String> seen = ConcurrentHashMap.newKeySet();
+        final AtomicInteger failureCount = new AtomicInteger();
+        final ConcurrentMapCache cache = new ConcurrentMapCache("stock");
+        final JdbcTemplate database;
+        final KafkaTemplate<String, String> kafka;
+        final String kind;
+
+        Shipper(HikariDataSource pool, KafkaTemplate<String, String> kafka, @Value("${kind:plain}") String kind)
+                throws IOException {
+            this.database = new JdbcTemplate(pool);
+            this.kafka = kafka;
+            this.kind = kind;
+            Files.writeString(STARTS, ".", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+
+        @Bean
+        static HikariDataSource pool(@Value("${url:jdbc:h2:mem:kept;MODE=PostgreSQL}") String url) {
+            return ExploredDatabaseTest.Shipper.pool(url);
+        }
+
+        @KafkaListener(id = "shipper", topics = "orders")
+        void ship(String order) {
+            if (seen.contains(order) || failureCount.get() > 10) {
+                return;
+            }
+            if (kind.equals("cache")) {
+                cache.get(order, () -> database.queryForList("select item from shipments"));
+            }
+            try {
+                database.update(
+                        "insert into shipments (item) select cast(? as varchar)"
+                                + (kind.equals("doubling") ? "" : " except select item from shipments"),
+                        order);
+            } catch (RuntimeException failure) {
+                failureCount.addAndGet(kind.equals("breaker") ? 1 : 0);
+                throw failure;
+            }
+            kafka.send("shipped", order).join();
+            if (kind.equals("seen")) {
+                seen.add(order);
+            }
+        }
+    }
+
+    @SpringBootTest(classes = Shipper.class, properties = "spring.kafka.consumer.auto-offset-reset=earliest")
+    @Sql("/shipments.sql")
+    abstract static class Ordering {
+        static final List<String> ORDERS = List.of("coat", "hat", "scarf");
+
+        @Autowired
+        Shipper shipper;
+
+        @Autowired
+        ConsumerFactory<String, String> consumers;
+
+        void order() {
+            ORDERS.forEach(order -> shipper.kafka.send("orders", order).join());
+            List<String> shipped = new ArrayList<>();
+            try (Consumer<String, String> reader = consumers.createConsumer()) {
+                reader.assign(List.of(new TopicPartition("shipped", 0)));
+                await().atMost(Duration.ofSeconds(30)).until(() -> {
+                    reader.poll(Duration.ofMillis(50)).forEach(record -> shipped.add(record.value()));
+                    return shipped.contains("scarf");
+                });
+            }
+            assertThat(shipped).isEqualTo(ORDERS);
+            if (!shipper.kind.equals("cache")) {
+                assertThat(shipper.database.queryForList("select item from shipments", String.class))
+                        .containsOnlyOnceElementsOf(ORDERS);
+            }
+        }
+    }
+
+    @EmbeddedCluster(topics = {@Topic(name = "orders"), @Topic(name = "shipped")})
+    static class DeclaredTestCase extends Ordering {
+        @ExploreTest
+        void test() {
+            order();
+        }
+    }
+
+    @EmbeddedKafka(
+            topics = {"orders", "shipped"},
+            partitions = 1,
+            bootstrapServersProperty = "spring.kafka.bootstrap-servers")
+    static class InMemoryTestCase extends Ordering {
+        @Test
+        void test() {
+            order();
+        }
+    }
+
+    @Testcontainers
+    static class ContainerTestCase extends InMemoryTestCase {
+        @Container
+        static final PostgreSQLContainer<?> POSTGRES = new PostgreSQLContainer<>("postgres:14");
+
+        @DynamicPropertySource
+        static void connect(DynamicPropertyRegistry properties) {
+            properties.add("url", POSTGRES::getJdbcUrl);
+        }
+    }
+
+    @TestPropertySource(properties = "kind=doubling")
+    static class DoublingTestCase extends InMemoryTestCase {}
+
+    @TestPropertySource(properties = "kind=seen")
+    static class SeenIdsTestCase extends InMemoryTestCase {}
+
+    @TestPropertySource(properties = "kind=breaker")
+    static class BreakerTestCase extends InMemoryTestCase {}
+
+    @TestPropertySource(properties = "kind=cache")
+    static class CacheTestCase extends InMemoryTestCase {}
+
+    @DirtiesContext
+    static class DirtyTestCase extends InMemoryTestCase {}
+}

@@ -1,0 +1,82 @@
+package io.embeddedcluster.internal.explore;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The time of one search. If its preparation is short, an exploration ends within twice the time for its cases.
+ *
+ * <p>Threading: the thread of the exploration.
+ */
+final class SearchTime {
+
+    /** A find whose run needs more time than this is not shown in real time. */
+    private static final Duration LONGEST_SHOWN = Duration.ofMinutes(1);
+
+    /** A run of this length is shown in real time also when the time is over. */
+    private static final Duration ALWAYS_SHOWN = Duration.ofSeconds(10);
+
+    private final Duration forCases;
+    private final Supplier<Duration> clock;
+    private Duration limit;
+    private Duration latestLimit;
+    private Duration givenBackUntil = Duration.ZERO;
+
+    /**
+     * @param preparation the time before the first case that does not count
+     * @param clock the time since the exploration has begun
+     */
+    SearchTime(Duration forCases, Duration preparation, Supplier<Duration> clock) {
+        this.forCases = forCases;
+        this.clock = clock;
+        this.limit = forCases.plus(preparation);
+        this.latestLimit = Collections.max(
+                List.of(limit.plus(quarter()), forCases.multipliedBy(2).minus(quarter())));
+    }
+
+    private Duration quarter() {
+        return forCases.dividedBy(4);
+    }
+
+    Duration elapsed() {
+        return clock.get();
+    }
+
+    /** {@return whether no further case may begin} */
+    boolean isOver() {
+        return elapsed().compareTo(limit) >= 0;
+    }
+
+    /** {@return whether a case that has begun at this time has had its share, which is half of the time} */
+    boolean isOverFor(Duration begin) {
+        return elapsed().minus(begin).compareTo(forCases.dividedBy(2)) >= 0;
+    }
+
+    /** {@return whether a run of this length fits in real time} */
+    boolean allows(Duration run) {
+        return run.compareTo(ALWAYS_SHOWN) <= 0
+                || (run.compareTo(LONGEST_SHOWN) <= 0
+                        && elapsed().plus(run).compareTo(latestLimit.plus(quarter())) <= 0);
+    }
+
+    /** Gives the other cases the time of a confirmation, as far as the latest limit allows. */
+    void giveBack(Duration begin) {
+        limit = Collections.min(List.of(limit.plus(takeTimeSince(begin)), latestLimit));
+    }
+
+    /** Gives the other cases all the time in which a worker has hung. */
+    void giveAllBack(Duration begin) {
+        Duration lost = takeTimeSince(begin);
+        limit = limit.plus(lost);
+        latestLimit = latestLimit.plus(lost);
+    }
+
+    /** Runs can overlap, so no time counts twice. */
+    private Duration takeTimeSince(Duration begin) {
+        Duration from = Collections.max(List.of(begin, givenBackUntil));
+        givenBackUntil = elapsed();
+        return givenBackUntil.minus(from);
+    }
+}

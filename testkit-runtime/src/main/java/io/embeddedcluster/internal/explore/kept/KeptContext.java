@@ -1,0 +1,137 @@
+package io.embeddedcluster.internal.explore.kept;
+
+import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.world.Closings;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * An application context that outlives its run, with its servers. A worker has at most one such context.
+ * Each run must begin with the data and the beans with which the first run has begun.
+ */
+public final class KeptContext implements AutoCloseable {
+
+    private static volatile Optional<KeptContext> current = Optional.empty();
+
+    private final List<Runnable> closings = new ArrayList<>();
+    private final List<RunData.Store> ownStores = new ArrayList<>();
+    private Optional<HostedApplication> application = Optional.empty();
+    private Optional<List<Runnable>> restores = Optional.empty();
+    private Optional<Map<String, Object>> firstState = Optional.empty();
+    private List<ClusterParts> members = List.of();
+    private Optional<String> difference = Optional.empty();
+
+    private KeptContext() {}
+
+    /** Keeps the context that the next run starts. */
+    public static KeptContext open() {
+        current = Optional.of(new KeptContext());
+        return current.orElseThrow();
+    }
+
+    /** {@return the context of the present run, if the worker wants to keep it} It need not have started yet. */
+    public static Optional<KeptContext> current() {
+        return current;
+    }
+
+    /** {@return the same, but only if a framework has started an application} */
+    public static Optional<KeptContext> started() {
+        return current.filter(kept -> kept.application.isPresent());
+    }
+
+    /** Closes a resource after the application. */
+    public void closeLater(Runnable closing) {
+        closings.add(closing);
+    }
+
+    /** Adds a store that would end with its run if the context did. */
+    public void add(RunData.Store store) {
+        ownStores.add(store);
+    }
+
+    /** Saves the data. The application runs, and the setup of the test follows. */
+    public void hasStarted(HostedApplication started) {
+        application = Optional.of(started);
+        if (restores.isEmpty()) {
+            restores = Optional.of(Stream.concat(
+                            RunData.stores().stream().map(RunData.Store::saveAgain),
+                            ownStores.stream().map(RunData.Store::save))
+                    .toList());
+        }
+    }
+
+    /** Compares the state before the test method with the state of the first run. */
+    public void testBegins(JoinedWorld world) {
+        members = world.members();
+        Map<String, Object> state = new TreeMap<>(application.orElseThrow().state());
+        for (ClusterParts member : members) {
+            member.adapter()
+                    .values()
+                    .ifPresentOrElse(
+                            places -> places.forEach((name, values) ->
+                                    state.put(name, values.stream().sorted().toList())),
+                            () -> state.put(
+                                    "the data of "
+                                            + member.cluster().nodes().get(0).name(),
+                                    new Object()));
+            member.adapter().messageCounts().forEach((name, counts) -> {
+                if (counts.waitingCount() > 0) {
+                    state.put(name, counts.waitingCount());
+                }
+            });
+        }
+        if (firstState.isEmpty()) {
+            firstState = Optional.of(state);
+            return;
+        }
+        Map<String, Object> first = firstState.get();
+        difference = Stream.concat(state.keySet().stream(), first.keySet().stream())
+                .filter(name -> !Objects.equals(state.get(name), first.get(name)))
+                .findFirst()
+                .map(name -> name + " can carry state from one run to the next");
+        members.forEach(world::forgetEarlierTests);
+        world.history().clear();
+    }
+
+    /** {@return how the last run has begun differently from the first run, as a part of a sentence} */
+    public Optional<String> difference() {
+        return difference;
+    }
+
+    /** Brings the data back for the next run, or returns why no run can follow. */
+    public Optional<String> restore() {
+        if (!application.orElseThrow().isRunning()) {
+            return Optional.of("the test closes its context, as @DirtiesContext does");
+        }
+        if (members.isEmpty()
+                || members.stream().anyMatch(member -> member.engine().isClosed())) {
+            return Optional.of("a server, a link or an instance ends with the test");
+        }
+        if (!members.stream().allMatch(member -> member.engine().deleteOldMessages())) {
+            return Optional.of("a server keeps the messages of earlier runs");
+        }
+        try {
+            restores.orElseThrow().forEach(Runnable::run);
+        } catch (EngineException failure) {
+            return Optional.of("the testkit cannot restore a database while the application runs");
+        }
+        restores = Optional.empty();
+        return RunData.takeUnrestored().stream().findFirst().map(name -> "the test changes " + name);
+    }
+
+    @Override
+    public void close() {
+        current = Optional.empty();
+        application.ifPresent(running -> closings.add(0, running::closeWithClusters));
+        Closings.runAll(closings);
+    }
+}
