@@ -14,7 +14,7 @@
   <name>testkit-benchmark-applications</name>
   <description>Applications and their tests, as users write them. Not published.</description>
 
-  <!-- The tests are in src/main, because only the benchmark runs them. They must also work with the jars of an earlier commit. -->
+  <!-- Only the benchmark runs these tests. They must also work with the jars of an earlier commit. -->
   <modules>
     <module>plain</module>
     <module>spring</module>

@@ -13,8 +13,9 @@ import java.util.Set;
  *
  * <p>Threading: any thread.
  */
-final class LateRequest implements Moments.Listener {
-    static final String NAME = "late-request";
+public final class LateRequest implements Moments.Listener {
+    /** The name of the fault. */
+    public static final String NAME = "late-request";
 
     /** The usual clients give a call two seconds or more. */
     private static final Duration OVERTAKING = Duration.ofMillis(1_500);

@@ -238,6 +238,11 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         }
     }
 
+    /** {@return whether all requests have come over one connection, which has received no message} */
+    public synchronized boolean hasOneClient() {
+        return clients.size() == 1 && tallies.values().stream().noneMatch(tally -> tally.first.isReceipt());
+    }
+
     /** {@return the kinds of steps so far, in the order of their first steps} */
     public synchronized List<Kind> kinds() {
         return tallies.values().stream().map(StepLog::kind).toList();

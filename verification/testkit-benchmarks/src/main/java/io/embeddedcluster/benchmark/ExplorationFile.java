@@ -50,6 +50,12 @@ record ExplorationFile(String json) {
         return results.size();
     }
 
+    int triedCaseCount() {
+        return (int) values("result").stream()
+                .filter(result -> !result.matches("SPARED|NOT_TRIED"))
+                .count();
+    }
+
     private List<String> values(String field) {
         return Pattern.compile("\"" + field + "\"\\s*:\\s*\"([^\"]*)\"")
                 .matcher(json)

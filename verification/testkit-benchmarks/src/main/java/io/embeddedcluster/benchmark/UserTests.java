@@ -19,6 +19,9 @@ final class UserTests {
     private static final Duration LIMIT = Duration.ofMinutes(20);
     private static final String FIRST_RECORD = "first record after ms: ";
 
+    /** Parts of the names of the long faults, of the pairs, and of a fault that only the release has by default. */
+    private static final String ALL_BUT_SHORT = "long,outage-of-,pause-,server-late,very-,then,read-only";
+
     private final Path module;
     private final String newerClasses;
 
@@ -52,6 +55,7 @@ final class UserTests {
                         run.output().size()));
                 yield figures;
             }
+            case EXPLORE_OUTBOX -> outbox(peer);
             case FIRST_RECORD_JUNIT ->
                 List.of(run(peer, "plain", "--select-class=com.example.invoicing.FirstRecordTest")
                         .firstRecord());
@@ -67,7 +71,28 @@ final class UserTests {
         };
     }
 
-    private Run run(Peer peer, String application, String selector) throws IOException, InterruptedException {
+    private List<Figure> outbox(Peer peer) throws IOException, InterruptedException {
+        Run run = run(
+                peer,
+                "outbox",
+                "--select-class=com.example.outbox.OutboxTest",
+                "-Dembeddedcluster.explore=true",
+                "-Dembeddedcluster.explore.except=" + ALL_BUT_SHORT);
+        int caseCount = run.file().triedCaseCount();
+        return List.of(
+                new Figure("short cases of an outbox service in the default minute", Unit.COUNT, caseCount),
+                new Figure(
+                        "processor time per short case",
+                        Unit.MILLIS,
+                        (double) run.processorTimeOfCases().toMillis() / caseCount),
+                new Figure(
+                        "the ordinary test and this exploration",
+                        Unit.SECONDS,
+                        (double) run.time().toMillis() / 1000));
+    }
+
+    private Run run(Peer peer, String application, String selector, String... options)
+            throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                 Java.PROGRAM,
                 "-Dio.embeddedcluster.internal.explore.plan=true",
@@ -79,13 +104,14 @@ final class UserTests {
                 "--details=none",
                 "--fail-if-no-tests",
                 selector);
+        command.command().addAll(1, List.of(options));
         try (WorkFolder folder = WorkFolder.create();
-                ProcessorTime processor = new ProcessorTime()) {
+                ProcessorTime processor = new ProcessorTime(() -> folder.hasPrinted("Exploring "))) {
             Path target = Files.createDirectory(folder.path().resolve("target"));
             long begin = System.nanoTime();
             List<String> output = folder.run(command.directory(folder.path().toFile()), LIMIT);
             Duration time = Duration.ofNanos(System.nanoTime() - begin);
-            return new Run(time, processor.sum(), output, ExplorationFile.readAll(target));
+            return new Run(time, processor.sum(), processor.sinceMark(), output, ExplorationFile.readAll(target));
         }
     }
 
@@ -93,7 +119,9 @@ final class UserTests {
         Path target = module.resolve("applications").resolve(application).resolve("target");
         List<String> jars =
                 List.of(Files.readString(target.resolve("class-path.txt")).split(File.pathSeparator, -1));
-        List<String> all = new ArrayList<>(List.of(target.resolve("classes").toString()));
+        List<String> all = new ArrayList<>(List.of(
+                target.resolve("classes").toString(),
+                target.resolve("test-classes").toString()));
         if (peer == Peer.TESTKIT && !newerClasses.isEmpty()) {
             for (String entry : newerClasses.split(File.pathSeparator, -1)) {
                 all.add(Path.of(entry).toAbsolutePath().toString());
@@ -105,14 +133,23 @@ final class UserTests {
         return String.join(File.pathSeparator, all);
     }
 
-    private record Run(Duration time, Duration processorTime, List<String> output, List<ExplorationFile> files) {
+    private record Run(
+            Duration time,
+            Duration processorTime,
+            Duration processorTimeOfCases,
+            List<String> output,
+            List<ExplorationFile> files) {
 
-        List<Figure> exploration(String subject) {
+        ExplorationFile file() {
             if (files.size() != 1) {
                 throw new IllegalStateException("files of explorations: " + files.size() + " (expected: 1)");
             }
+            return files.get(0);
+        }
+
+        List<Figure> exploration(String subject) {
             double millis = (double) time.toMillis();
-            int caseCount = files.get(0).completedCaseCount();
+            int caseCount = file().completedCaseCount();
             return List.of(
                     new Figure("all cases of " + subject, Unit.SECONDS, millis / 1000),
                     new Figure("number of cases of " + subject, Unit.COUNT, caseCount),

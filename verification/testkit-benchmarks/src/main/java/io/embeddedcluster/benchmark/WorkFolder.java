@@ -29,7 +29,7 @@ record WorkFolder(Path path) implements AutoCloseable {
      * @throws IllegalStateException with the end of the output, if the process fails or takes too long
      */
     List<String> run(ProcessBuilder command, Duration limit) throws IOException, InterruptedException {
-        Path output = path.resolve("output.txt");
+        Path output = output();
         Process process = command.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -46,6 +46,18 @@ record WorkFolder(Path path) implements AutoCloseable {
                             + String.join("\n", last));
         }
         return lines;
+    }
+
+    boolean hasPrinted(String text) {
+        try {
+            return Files.readString(output(), StandardCharsets.ISO_8859_1).contains(text);
+        } catch (IOException hasNotBegun) {
+            return false;
+        }
+    }
+
+    private Path output() {
+        return path.resolve("output.txt");
     }
 
     @Override

@@ -36,6 +36,7 @@ public record Baseline(
         Map<String, String> sources,
         Work atEnd,
         int population,
+        boolean hasOneClient,
         Work atRest,
         @Nullable Set<String> background,
         Traces traces,

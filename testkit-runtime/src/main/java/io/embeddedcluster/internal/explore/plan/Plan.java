@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.plan;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.LateRequest;
 import io.embeddedcluster.internal.moment.MomentCounts.Moment;
 import io.embeddedcluster.internal.moment.MomentCounts.Option;
 import io.embeddedcluster.internal.moment.MomentNames;
@@ -85,7 +86,17 @@ public record Plan(List<Case> cases, List<Case> further) {
                         + moments.stream().map(Moment::name).toList() + ")");
             }
         }
-        return of(planned(moments, skipsTime), skipsTime ? planned(baselines.momentsOfSetUp(), true) : List.of());
+        boolean hasOneClient = baselines.both().allMatch(Baseline::hasOneClient);
+        return of(planned(moments, skipsTime), skipsTime ? planned(baselines.momentsOfSetUp(), true) : List.of())
+                .postpone(planned -> hasOneClient && planned.faults().equals(LateRequest.NAME));
+    }
+
+    /** No client can overtake the only client. But a pool can open a second connection while a request is late, so such a case only comes last. */
+    private Plan postpone(Predicate<Case> cannotAct) {
+        return new Plan(
+                only(cannotAct.negate()).cases(),
+                Stream.concat(further.stream(), cases.stream().filter(cannotAct))
+                        .toList());
     }
 
     /** {@return the moments and faults that a plan with or without skipped time has} */

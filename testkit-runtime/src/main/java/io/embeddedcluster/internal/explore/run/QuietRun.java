@@ -250,6 +250,7 @@ public final class QuietRun extends Run {
                 sources(world, counts),
                 atEnd,
                 population,
+                log.hasOneClient(),
                 atRest,
                 background,
                 traces,

@@ -38,7 +38,7 @@ public enum Peer {
     POSTGRES("testkit, 3 + 3 and PostgreSQL", "testkit-sql", Size.DATABASE);
 
     /** The commit of {@link #RELEASE}. */
-    public static final String RELEASE_COMMIT = "9808890d";
+    public static final String RELEASE_COMMIT = "d65314a3";
 
     /** The protocol of the clients. */
     public enum Protocol {

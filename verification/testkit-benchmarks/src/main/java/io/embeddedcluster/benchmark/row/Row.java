@@ -38,6 +38,7 @@ public enum Row {
     EXPLORED_RUN,
     EXPLORE_SERVICE,
     EXPLORE_SPRING,
+    EXPLORE_OUTBOX,
     FIRST_RECORD_JUNIT,
     EMBEDDED_KAFKA_SUITE,
     ROUND_TRIP,
@@ -100,7 +101,7 @@ public enum Row {
             case CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
             // With JMS, these rows would take two minutes to measure the same broker twice.
             case IDLE, FOOTPRINT -> !peer.hasProcesses() && size.protocol() != Peer.Protocol.JMS;
-            case PROGRAM, HISTORY, EXPLORED_RUN, EXPLORE_SERVICE, EXPLORE_SPRING, FIRST_RECORD_JUNIT ->
+            case PROGRAM, HISTORY, EXPLORED_RUN, EXPLORE_SERVICE, EXPLORE_SPRING, EXPLORE_OUTBOX, FIRST_RECORD_JUNIT ->
                 peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
@@ -134,9 +135,9 @@ public enum Row {
         return isExploration() || this == FIRST_RECORD_JUNIT || this == EMBEDDED_KAFKA_SUITE;
     }
 
-    /** {@return whether this row runs all cases of an exploration, which can take minutes} */
+    /** {@return whether this row runs an exploration, which can take minutes} */
     public boolean isExploration() {
-        return this == EXPLORE_SERVICE || this == EXPLORE_SPRING;
+        return this == EXPLORE_SERVICE || this == EXPLORE_SPRING || this == EXPLORE_OUTBOX;
     }
 
     /** {@return whether another round would give nearly the same figures} */
@@ -194,7 +195,7 @@ public enum Row {
             case RATES_TLS -> new Rates(1_024, 100_000, Transport.TLS);
             case HISTORY -> new HistoryCost();
             case EXPLORED_RUN -> new ExploredRun();
-            case EXPLORE_SERVICE, EXPLORE_SPRING, FIRST_RECORD_JUNIT, EMBEDDED_KAFKA_SUITE ->
+            case EXPLORE_SERVICE, EXPLORE_SPRING, EXPLORE_OUTBOX, FIRST_RECORD_JUNIT, EMBEDDED_KAFKA_SUITE ->
                 throw new UnsupportedOperationException(this + " is a JUnit test");
             case ROUND_TRIP -> new RoundTrip(0);
             case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
